@@ -124,7 +124,7 @@ ${table(
 
 ## Services
 
-Capacity is reserved for the stated days from arrival. The conditions use the [rulebook's helpers](../../development/rulebook.md#conditions).
+Capacity is reserved for the stated days from arrival. The conditions use the [rulebook's helpers](../rulebook-format.md#conditions).
 
 ${table(
   ['Code', 'Service', 'Days', 'Required'],

@@ -55,7 +55,7 @@ export function rulebookPage(): string {
       .join(', ');
   return `# Rulebook
 
-\`npm run reference\` generates this page from \`apps/country-risk/rulebook\`. **No lawyer has reviewed these rules.** See [how reviews work](../../concepts/risk-review.md) and [how to read the conditions](../../development/rulebook.md#conditions).
+\`npm run reference\` generates this page from \`apps/country-risk/rulebook\`. **No lawyer has reviewed these rules.** See [how reviews work](../../concepts/risk-review.md) and [how to read the conditions](../rulebook-format.md#conditions).
 
 ## Risk factors
 

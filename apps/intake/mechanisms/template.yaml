@@ -1,4 +1,4 @@
-# Copy this file into your referral folder and change it. docs/operations/mechanisms.md explains each field.
+# Copy this file into your referral folder and change it. docs/reference/mechanism-file.md explains each field.
 # Durations: h (elapsed hours), wd (working days), d, m, y (through the end of the last local day).
 title: Template
 state: XK # replace with your ISO 3166-1 code

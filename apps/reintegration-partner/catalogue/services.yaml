@@ -1,5 +1,5 @@
 # Support services (docs/reference/generated/codes.md#services): when each is required, and what a confirmation of it keeps.
-#   requiredWhen  CEL over the coded facts with the helpers of docs/development/rulebook.md#conditions; true when the rule cannot know better
+#   requiredWhen  CEL over the coded facts with the helpers of docs/reference/rulebook-format.md#conditions; true when the rule cannot know better
 #   counts        what one reservation takes: persons, children, adults, or once for the party
 #   keptDays      days from arrival for which the place is kept; capacity is counted for each of them
 #   genderMatters the partner learns the person's gender with the offer (docs/concepts/support.md)

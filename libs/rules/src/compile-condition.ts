@@ -28,11 +28,11 @@ const NO_SAFEGUARD: EvaluationScope = { safeguard: null, bar: false };
 
 /**
  * What a helper tests. Disclosures are special, because no person may be asked whether they belong to an exposed group
- * (docs/development/rulebook.md#conditions).
+ * (docs/reference/rulebook-format.md#conditions).
  */
 type HelperSubject = 'fact' | 'flag' | 'disclosure';
 
-/** Returns why a helper is not allowed in a condition of that purpose, or null if it is (docs/development/rulebook.md#conditions). */
+/** Returns why a helper is not allowed in a condition of that purpose, or null if it is (docs/reference/rulebook-format.md#conditions). */
 function whyForbidden(purpose: Purpose, helper: string, negated: boolean, about: HelperSubject): string | null {
   if (about === 'disclosure' && purpose === 'met') return 'nobody is made to disclose in order to satisfy a safeguard';
   if (about === 'disclosure' && negated) return 'a disclosure never switches a rule off, and silence never switches one on';

@@ -1,7 +1,7 @@
 import type { FactDeclaration } from '@safeguard/contracts';
 
 /**
- * The evidence without which a stated value counts as unknown (docs/development/rulebook.md#conditions, "Reassuring values need evidence").
+ * The evidence without which a stated value counts as unknown (docs/reference/rulebook-format.md#conditions, "Reassuring values need evidence").
  */
 export interface Gate {
   readonly evidence: string;
@@ -32,7 +32,7 @@ export interface RuleEnvironment {
 }
 
 /**
- * What a condition is for, which determines the helpers that it may use (docs/development/rulebook.md#conditions). `applies`, also used for
+ * What a condition is for, which determines the helpers that it may use (docs/reference/rulebook-format.md#conditions). `applies`, also used for
  * required services, must be true for unknowns. `met` must be false for unknowns. `factor` is three-valued.
  */
 export type Purpose = 'applies' | 'met' | 'factor';

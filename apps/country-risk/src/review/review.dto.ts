@@ -16,7 +16,7 @@ import { awaitsBasis } from './unconfirmed-basis.js';
 const TRUTH = ['no', 'unknown', 'yes'] as const;
 
 class BecauseView {
-  /** The sub-expression that decided the result, in the notation of docs/development/rulebook.md. */
+  /** The sub-expression that decided the result, in the notation of docs/reference/rulebook-format.md. */
   @ApiProperty({ example: 'maybe(threatsReceived)' }) expression!: string;
   /** The stated value, if the expression reads a fact or a flag. */
   @ApiProperty({ required: false, type: Object }) value?: unknown;

@@ -65,7 +65,7 @@ export function mergeDocuments(parts: readonly Part[]): ApiDocument {
     openapi: '3.0.0',
     info: {
       title: 'Return safeguard',
-      version: '0.3.0',
+      version: '0.4.0',
       description:
         'Register planned returns, follow their risk review, confirm support, record decisions and receive alerts. Errors follow ' +
         'RFC 9457 and are explained in docs/reference/problems.md.',

@@ -34,7 +34,7 @@ export interface Remedy {
 }
 
 /**
- * The content of a mechanism file (docs/operations/mechanisms.md). Referrals store this content, so fields may be added but never renamed.
+ * The content of a mechanism file (docs/reference/mechanism-file.md). Referrals store this content, so fields may be added but not renamed.
  */
 export interface Mechanism {
   readonly title?: string;

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 
 class ReasonView {
-  /** The condition that decided the result, in the notation of docs/development/rulebook.md. */
+  /** The condition that decided the result, in the notation of docs/reference/rulebook-format.md. */
   @ApiProperty({ example: 'maybe(threatsReceived)' }) expression!: string;
   /** The stated value, if the condition tests a fact or a flag. */
   @ApiPropertyOptional({ type: Object }) value?: unknown;
