@@ -57,6 +57,8 @@ export interface ListFilter extends ReturnFilter {
   /** The position of the previous page's last row. */
   readonly after?: readonly string[];
   readonly limit: number;
+  /** Leaves out `barred` and `travelStep`, which cost far more than the rest of a row. */
+  readonly omitsNextStep?: boolean;
 }
 
 /**
@@ -250,10 +252,8 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
   const roles = filter.order === 'due' ? bind(filter.reader.roles) : '';
   const rank = `(CASE WHEN ${isOwnTurn(reader)} THEN 0 ELSE ${rankOf('p.turn_of', roles)} END)`;
   // A reader never takes an officer's step on another authority's case.
-  const barred =
-    'organisation' in filter.of
-      ? `accounts_barred_from_step(p.turn_about, p.return_id, ARRAY[${ACTING_OFFICER}, ${reader}])`
-      : `'{}'::text[]`;
+  const hasStep = 'organisation' in filter.of && filter.omitsNextStep !== true;
+  const barred = hasStep ? `accounts_barred_from_step(p.turn_about, p.return_id, ARRAY[${ACTING_OFFICER}, ${reader}])` : `'{}'::text[]`;
   return tx.query<ListRow[]>(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation AS authority, p.revision, p.state,
             p.state_reasons AS reasons, p.state_since AS since, p.due_at AS "dueAt", p.turn_of AS "turnOf", p.registered_at AS "registeredAt",
@@ -265,7 +265,7 @@ export async function listReturns(tx: Tx, filter: ListFilter): Promise<ListRow[]
             nullif(v.facts ->> 'returnBasis', 'unknown') AS "returnBasis", ${HAS_CHILD} AS "hasChild",
             ARRAY(SELECT unnest(string_to_array(split_part(alert.key, '#', 2), '+'))
                     FROM unnest(p.attention) AS alert (key) WHERE alert.key LIKE 'AL-02#_%') AS "statedBars",
-            p.turn_about AS "turnAbout", ${'organisation' in filter.of ? TRAVEL_STEP : 'NULL'} AS "travelStep",
+            p.turn_about AS "turnAbout", ${hasStep ? TRAVEL_STEP : 'NULL'} AS "travelStep",
             ${LEVEL} AS level, ${KNOWN_LEVEL} AS "knownLevel", ${newsFor(reader)} AS news, ${order.position(rank)} AS position
        FROM (SELECT p.* FROM (${candidates(filter, { place: bind, reader, roles, limit, rank })}) p ORDER BY ${order.by(rank)} LIMIT ${limit}) p
        LEFT JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision

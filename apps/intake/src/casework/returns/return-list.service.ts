@@ -37,6 +37,18 @@ import { windowOf } from './travel-window.js';
 import { isTurnOf } from '../../case/state/your-turn.js';
 import { stageOf } from './stage.js';
 
+/** As many as the longest page of the list. */
+const CASES_PER_AUDIT_ENTRY = 200;
+
+/**
+ * The only fields that are exported. A file can be passed on, so it has no identity, district, partner or travel dates. It also omits
+ * deadlines and dates of status changes, which would reveal the travel date.
+ */
+export type ExportedCase = Pick<
+  ListRow,
+  'caseRef' | 'authority' | 'returnBasis' | 'state' | 'level' | 'destinationCountry' | 'turnOf' | 'team' | 'registeredAt'
+>;
+
 const iso = (at: Date): string => at.toISOString();
 
 /** Returns whether a cursor's due date is valid: a timestamp, or `infinity`. */
@@ -88,15 +100,8 @@ export class ReturnListService {
       const found = await this.search(tx, caller, query, purpose);
       const selected = commonIds(found?.returnIds, await findReported(tx, query));
       const rows = await listReturns(tx, {
-        of: readerScopeOf(caller),
-        reader: caller,
+        ...listFilterOf(caller, query, selected),
         limit: limit + 1,
-        ...(query.awaitsSecondSignature === undefined ? {} : { awaitsSecondSignature: query.awaitsSecondSignature }),
-        ...(query.state === undefined ? {} : { states: query.state }),
-        ...returnFilterOf(caller.userId, query),
-        ...(selected === undefined ? {} : { returnIds: selected }),
-        order,
-        language: query.language,
         ...(after === undefined ? {} : { after }),
       });
       const page = rows.slice(0, limit);
@@ -115,6 +120,20 @@ export class ReturnListService {
         next: rows.length > limit && last !== undefined ? encodeCursor(last.position) : null,
         partial: found?.partial ?? false,
       };
+    });
+  }
+
+  /** Returns the cases for an export, or undefined if more than `limit` match. The audit log names each, as for a list. */
+  listForExport(caller: Caller, query: ListQuery, limit: number): Promise<ExportedCase[] | undefined> {
+    return this.transactions.run(caller, async (tx) => {
+      const filter = listFilterOf(caller, query, await findReported(tx, query));
+      const rows = await listReturns(tx, { ...filter, limit: limit + 1, omitsNextStep: true });
+      if (rows.length > limit) return undefined;
+      for (let start = 0; start < rows.length; start += CASES_PER_AUDIT_ENTRY) {
+        const shown = rows.slice(start, start + CASES_PER_AUDIT_ENTRY).map(({ caseRef }) => caseRef);
+        await recordList(tx, { action: 'return.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
+      }
+      return rows.map((row) => ({ ...row, team: isOwnCase(row, caller) ? row.team : null }));
     });
   }
 
@@ -187,6 +206,22 @@ export function readerScopeOf({ roles, organisation, userId }: Caller): ListFilt
   return { organisation, ...(roles.includes('assessor') && { alsoInvited: userId }) };
 }
 
+/** Returns the filter and order of the caller's list. `returnIds` restricts it, unless undefined. */
+const listFilterOf = (caller: Caller, query: ListQuery, returnIds: readonly string[] | undefined): Omit<ListFilter, 'limit'> => ({
+  of: readerScopeOf(caller),
+  reader: caller,
+  ...(query.awaitsSecondSignature === undefined ? {} : { awaitsSecondSignature: query.awaitsSecondSignature }),
+  ...(query.state === undefined ? {} : { states: query.state }),
+  ...returnFilterOf(caller.userId, query),
+  ...(returnIds === undefined ? {} : { returnIds }),
+  order: query.order ?? 'newest',
+  language: query.language,
+});
+
+/** Only officers of the case's authority see its team, its responsible officer and its next step. */
+const isOwnCase = ({ authority }: ListRow, caller: Caller): boolean =>
+  authority === caller.organisation && isShown('return.own-notes', caller.roles);
+
 const mayListNames = (caller: Caller): boolean =>
   'organisation' in readerScopeOf(caller) &&
   isAllowedIn('own', caller.roles, 'return.read-identity') &&
@@ -194,7 +229,7 @@ const mayListNames = (caller: Caller): boolean =>
 
 function summary(row: ListRow, file: TaskFile | undefined, caller: Caller, now: Date): Omit<ReturnSummary, 'name'> {
   const tasks = file === undefined ? [] : tasksOf(file);
-  const own = row.authority === caller.organisation && isShown('return.own-notes', caller.roles);
+  const own = isOwnCase(row, caller);
   const isCooling = isCoolingOff(row.consentWithdrawnAt, now);
   return {
     caseRef: row.caseRef,

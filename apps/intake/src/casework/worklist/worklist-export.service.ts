@@ -6,12 +6,10 @@ import { writeWorkbook } from '@safeguard/uploads';
 import { ReturnListService } from '../returns/return-list.service.js';
 import type { WorklistExportQuery } from './worklist-export.dto.js';
 import { worklistTable } from './worklist-table.js';
-import type { ExportedCase } from './worklist-table.js';
 
 const MAX_CASES = 10_000;
-const PAGE = 200;
 
-/** Exports the worklist as a workbook. The export reads cases through the list, so the audit log names every exported case. */
+/** Exports the worklist as a workbook. The audit log names every exported case. */
 @Injectable()
 export class WorklistExportService {
   constructor(
@@ -22,16 +20,11 @@ export class WorklistExportService {
 
   /** Throws 422 `invalid-fields` if the filter matches too many cases. */
   async workbook(caller: Caller, { language = 'en', ...filter }: WorklistExportQuery): Promise<Buffer> {
-    const cases: ExportedCase[] = [];
-    for (let cursor: string | null | undefined; cursor !== null;) {
-      if (cases.length >= MAX_CASES)
-        throw new FieldProblems([
-          { pointer: '?state', rule: 'size', detail: `must leave at most ${String(MAX_CASES)} cases: narrow the filter` },
-        ]);
-      const page = await this.lists.list(caller, { ...filter, language, limit: PAGE, ...(cursor === undefined ? {} : { cursor }) });
-      cases.push(...page.items);
-      cursor = page.next;
-    }
+    const cases = await this.lists.listForExport(caller, { ...filter, language }, MAX_CASES);
+    if (cases === undefined)
+      throw new FieldProblems([
+        { pointer: '?state', rule: 'size', detail: `must leave at most ${String(MAX_CASES)} cases: narrow the filter` },
+      ]);
     const entry = { action: 'return.export', caller, subject: caller.organisation, detail: { cases: cases.length } };
     await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
     const { header, rows } = worklistTable(cases, language, caller.roles.includes('monitor'));

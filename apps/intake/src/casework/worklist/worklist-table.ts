@@ -1,24 +1,9 @@
-import { caseNumberOf, vocabularyLabelsIn } from '@safeguard/contracts';
+import { caseNumberOf, dayOf, vocabularyLabelsIn } from '@safeguard/contracts';
 import type { Language } from '@safeguard/contracts';
 import { textsBeside } from '@safeguard/pages';
+import type { ExportedCase } from '../returns/return-list.service.js';
 
 const COLUMNS = ['case-number', 'state', 'level', 'destination', 'turn', 'team', 'registered'];
-
-/**
- * The only fields that are exported. A file can be passed on, so it has no identity, district, partner or travel dates. It also omits
- * deadlines and dates of status changes, which would reveal the travel date.
- */
-export interface ExportedCase {
-  readonly caseRef: string;
-  readonly authority: string;
-  readonly returnBasis: string | null;
-  readonly state: string;
-  readonly level: string | null;
-  readonly destinationCountry: string | null;
-  readonly turnOf: string;
-  readonly team: string | null;
-  readonly registeredAt: string;
-}
 
 const TEAM_COLUMN = 5;
 
@@ -31,7 +16,7 @@ export function worklistTable(cases: readonly ExportedCase[], language: Language
     ...[caseNumberOf(caseRef), labelOf('state', state), labelOf('level', level)],
     ...[country?.length === 2 ? (countries.of(country) ?? country) : null, labelOf('who', turnOf)],
     ...(isForMonitor ? [authority, labelOf('value', returnBasis)] : [team]),
-    new Date(registeredAt.slice(0, 10)),
+    new Date(dayOf(registeredAt)),
   ]);
   const titles = COLUMNS.map(textsBeside(import.meta.url, language));
   const ofMonitor = ['recommendations.authority', 'returnBasis'].map((key) => words.get(key) ?? key);
