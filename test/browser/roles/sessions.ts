@@ -222,6 +222,7 @@ export function sessionJourneys(scene: () => Scene): void {
         opening.result.transaction('kept', 'readwrite').objectStore('kept').put(sealed, 'unsent concern').onsuccess = resolve;
       };
     }).then(() => undefined)`);
+    expect(await tracesOf(page)).toContain('partner-caseworker');
     await page.getByRole('banner').getByRole('button').last().click();
     await page.getByRole('button', { name: 'Sign out', exact: true }).click();
     await page.getByText('Unsent items: 1. They will be lost if you sign out now.').waitFor();
@@ -230,5 +231,6 @@ export function sessionJourneys(scene: () => Scene): void {
     await page.goto(consoles.system.address);
     await page.getByRole('link', { name: 'Sign in' }).waitFor();
     expect(await storedDataOf(page)).toBe('[]');
+    expect(await tracesOf(page)).not.toContain('partner-caseworker');
   });
 }

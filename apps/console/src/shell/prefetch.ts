@@ -1,10 +1,11 @@
 import { dateLocaleOf } from '@safeguard/vocabulary/locale';
-import { prefetch } from '../shared/api/prefetched-requests.js';
+import { clearPrefetched, prefetch } from '../shared/api/prefetched-requests.js';
 import type { components } from '../shared/api/schema.js';
 import { AREAS } from '../areas.js';
 import { homeOf, areasOpenTo } from '../shared/app/area.js';
-import type { ScreenRoute } from '../shared/app/area.js';
+import type { Role, ScreenRoute } from '../shared/app/area.js';
 import { catalogueOf, preferredLanguage } from '../shared/app/catalogues.js';
+import { forgetRoles, lastRoles, rememberRoles } from './last-roles.js';
 
 /** Returns the path parameters of an address, or undefined if it does not match the screen's path. */
 export function parametersOf(address: string, path: string): Record<string, string> | undefined {
@@ -16,7 +17,8 @@ export function parametersOf(address: string, path: string): Record<string, stri
 
 /** Prefetches a screen's first queries while it is loading or rendering. The screen retries any that fail. */
 export function prefetchScreenData({ asks = [] }: ScreenRoute, path: Record<string, string> = {}, within?: number): void {
-  for (const { path: asksFor, query = {} } of asks) prefetch(asksFor, { path, query }, within).catch(() => undefined);
+  const own = asks.filter(({ roles }) => roles === undefined || roles.some((role) => lastRoles()?.includes(role)));
+  for (const { path: asksFor, query = {} } of own) prefetch(asksFor, { path, query }, within).catch(() => undefined);
 }
 
 /**
@@ -31,16 +33,8 @@ function loadLocaleData(language: string): void {
 /** A screen with the folder of its area. */
 export type AreaScreen = ScreenRoute & { readonly folder: string };
 
-/**
- * Fetches the signed-in user, their screen and its translations in parallel with the app shell. On a slow network, sequential requests
- * would take seconds. Anything that fails here is fetched again where it is needed, and the error is shown there.
- */
-export async function prefetchFirstScreen(): Promise<AreaScreen | undefined> {
-  const language = preferredLanguage();
-  const translations = Promise.allSettled(['app', 'terms'].map(async (folder) => catalogueOf(folder, language)));
-  const session = await prefetch('/auth/me');
-  if (!session.ok) return undefined;
-  const { roles } = (await session.json()) as components['schemas']['SignedInDto'];
+/** Starts fetching the data, translations and code of the screen that these roles see at the current address. */
+async function prefetchScreenOf(roles: readonly Role[], language: string): Promise<AreaScreen | undefined> {
   const areas = areasOpenTo(roles, AREAS);
   const address = location.pathname === '/' ? (homeOf(areas, roles) ?? '/') : location.pathname;
   for (const { folder, screens } of areas) {
@@ -49,13 +43,34 @@ export async function prefetchFirstScreen(): Promise<AreaScreen | undefined> {
       if (parameters === undefined) continue;
       prefetchScreenData(screen, parameters);
       setTimeout(loadLocaleData, 0, language);
-      await Promise.all([
-        translations,
-        ...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)),
-        screen.load(),
-      ]);
+      await Promise.all([...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)), screen.load()]);
       return { ...screen, folder };
     }
   }
   return undefined;
+}
+
+/**
+ * Fetches the signed-in user, their screen and its translations in parallel with the app shell. On a slow network, sequential requests
+ * would take seconds. A returning user's screen does not even wait for the user. Anything that fails here is fetched again where it is
+ * needed, and the error is shown there.
+ */
+export async function prefetchFirstScreen(): Promise<AreaScreen | undefined> {
+  const language = preferredLanguage();
+  const translations = Promise.allSettled(['app', 'terms'].map(async (folder) => catalogueOf(folder, language)));
+  const expectedRoles = lastRoles();
+  const expectedScreen = expectedRoles && prefetchScreenOf(expectedRoles, language).catch(() => undefined);
+  const session = await prefetch('/auth/me');
+  if (!session.ok) {
+    forgetRoles();
+    if (expectedRoles !== undefined) clearPrefetched();
+    return undefined;
+  }
+  const { roles } = (await session.json()) as components['schemas']['SignedInDto'];
+  rememberRoles(roles);
+  const [screen] = await Promise.all([
+    expectedRoles?.join() === roles.join() ? expectedScreen : prefetchScreenOf(roles, language),
+    translations,
+  ]);
+  return screen;
 }

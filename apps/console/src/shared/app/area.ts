@@ -3,6 +3,13 @@ import type { components, paths } from '../api/schema.js';
 
 export type Role = components['schemas']['SignedInDto']['roles'][number];
 
+interface FirstRequest {
+  readonly path: keyof paths;
+  readonly query?: Readonly<Record<string, unknown>>;
+  /** Needed if only some of the area's roles may send the request. */
+  readonly roles?: readonly Role[];
+}
+
 /** The screen at one path. Its module is fetched on the first visit. */
 export interface ScreenRoute {
   readonly path: string;
@@ -10,7 +17,7 @@ export interface ScreenRoute {
   /** Further translation catalogues that the screen needs. They are fetched in parallel with it. */
   readonly words?: readonly string[];
   /** The screen's first requests, which use its path parameters. They are sent while the screen itself is still loading. */
-  readonly asks?: readonly { readonly path: keyof paths; readonly query?: Readonly<Record<string, unknown>> }[];
+  readonly asks?: readonly FirstRequest[];
   /** The translation key of the screen's menu entry. A screen without a menu entry is reached from another screen. */
   readonly menu?: string;
   /** If true, the screen is a tab of the "Reports" page, whose tabs share one menu entry. `menu` then names the tab. */
