@@ -13,7 +13,8 @@ const PATIENCE_MS = 120_000;
 const READING_MS = 5_000;
 
 async function opened(browser, storageState, { network, viewport }) {
-  const context = await browser.newContext({ storageState, viewport, locale: 'en' });
+  // A service worker's requests would escape the slow network.
+  const context = await browser.newContext({ storageState, viewport, locale: 'en', serviceWorkers: 'block' });
   const page = await context.newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   const control = await context.newCDPSession(page);
@@ -36,9 +37,9 @@ export async function signedIn(browser, address, user) {
   if (!(await choice.isVisible())) await page.locator('summary').click();
   await choice.click();
   await page.getByRole('heading', { level: 1 }).waitFor();
-  const state = await context.storageState();
+  const cookies = await context.cookies();
   await context.close();
-  return state;
+  return { cookies, origins: [] };
 }
 
 /** Timed inside the page, because Playwright's own waiting looks only every half second. */

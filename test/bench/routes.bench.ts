@@ -29,9 +29,9 @@ const holds = await withFreshSystem({}, async (system) => {
 
   let length = 0;
   const growAndWrite = async (factor: number, timings: Timings): Promise<string[]> => {
-    await storeCopies(system, original, factor * CASES);
+    // The timed writes add the remaining cases and records.
+    await storeCopies(system, original, factor * CASES - 3 * WRITES);
     const growing = api();
-    // The timed writes add the rest.
     for (; length < factor * LENGTH - 2 * WRITES; length += 2) await lengthen(growing, long);
     length += 2 * WRITES;
     // Autovacuum does this within a minute.

@@ -2,10 +2,13 @@ import { dayOf } from '@safeguard/contracts';
 import { approve, lengthen, retractApproval } from './long-cases.js';
 import type { LongCases } from './long-cases.js';
 import { writeNewCases } from './new-cases.js';
+import { isExport } from './ranking.js';
 import { findReads } from './reads.js';
 import type { Given, Read } from './reads.js';
 import { timed, TimedApi } from './timed-api.js';
 import type { Timings } from './timed-api.js';
+
+const EXPORT_ROUNDS = 3;
 
 interface System {
   readonly address: string;
@@ -47,7 +50,7 @@ export async function timeReads(system: System, reads: readonly Read[], rounds: 
   for (let round = 0; round <= rounds; round += 1) {
     const api = new TimedApi(system, timings);
     for (const user of new Set(reads.map((read) => read.user))) await api.bearer(user);
-    for (const { name, user, path } of reads)
+    for (const { name, user, path } of reads.filter((read) => round <= EXPORT_ROUNDS || !isExport(read.name)))
       await timed(round === 0 ? new Map<string, number[]>() : timings, name, () => api.read(user, path));
   }
 }

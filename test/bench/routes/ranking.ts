@@ -3,7 +3,7 @@ import type { Timings } from './timed-api.js';
 const TARGETS = { p95Ms: 300, growth: 10, pageGrowth: 2 };
 const WORST = 10;
 /** Exports have no time limit. Like writes and figures, they may grow with the data. */
-const EXPORT = /export|workbook|template|decision-record$/;
+export const isExport = (name: string): boolean => /export|workbook|template|decision-record$/.test(name);
 const WHOLE = /^(?!GET)|statistics|figures|overview|counts/;
 
 const p95Of = (times: readonly number[]): number => times.toSorted((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? NaN;
@@ -14,8 +14,8 @@ export function printRanking(usual: Timings, large: Timings): boolean {
     const later = large.get(name) ?? [];
     // Other load only adds time, so the fastest call is the steadiest measure of cost.
     const [p95, from, to] = [p95Of(times), Math.min(...times), Math.min(...later)];
-    const mayGrow = EXPORT.test(name) || WHOLE.test(name) ? TARGETS.growth : TARGETS.pageGrowth;
-    const holds = (EXPORT.test(name) || p95 < TARGETS.p95Ms) && to / from <= mayGrow;
+    const mayGrow = isExport(name) || WHOLE.test(name) ? TARGETS.growth : TARGETS.pageGrowth;
+    const holds = (isExport(name) || p95 < TARGETS.p95Ms) && to / from <= mayGrow;
     const figures = `p95 ${p95.toFixed(0)} ms, fastest ${from.toFixed(0)} to ${to.toFixed(0)} ms, ${(to / from).toFixed(1)} times`;
     return { p95, growth: to / from, holds, line: `  ${name}: ${figures}${holds ? '' : ', MISSED'}` };
   });

@@ -49,7 +49,7 @@ export class TimedApi extends PublicApi {
       return 'stream';
     }
     const text = await response.text();
-    if (!response.ok) throw new Error(`${String(response.status)} ${/"type":"([^"]*)"/.exec(text)?.[1] ?? ''}`);
+    if (!response.ok) throw new Error(`${String(response.status)} ${/"type":"([^"]*)"/.exec(text)?.[1] ?? ''}`, { cause: path });
     return text;
   }
 
