@@ -36,18 +36,10 @@ import type { EncryptedCandidate } from './return-view.queries.js';
 import { windowOf } from './travel-window.js';
 import { isTurnOf } from '../../case/state/your-turn.js';
 import { stageOf } from './stage.js';
+import type { ExportedCase } from '../worklist/worklist-table.js';
 
 /** As many as the longest page of the list. */
 const CASES_PER_AUDIT_ENTRY = 200;
-
-/**
- * The only fields that are exported. A file can be passed on, so it has no identity, district, partner or travel dates. It also omits
- * deadlines and dates of status changes, which would reveal the travel date.
- */
-export type ExportedCase = Pick<
-  ListRow,
-  'caseRef' | 'authority' | 'returnBasis' | 'state' | 'level' | 'destinationCountry' | 'turnOf' | 'team' | 'registeredAt'
->;
 
 const iso = (at: Date): string => at.toISOString();
 
