@@ -279,7 +279,15 @@ describe('accounts, access and collaboration in the console', () => {
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     await page.getByLabel(textOf('officer:register.given')).fill('Ada');
     const facts = { destinationCountry: 'AL', threatsReceived: 'yes' };
-    await system.send('omar.officer', 'put', `/api/returns/${caseRef}/draft`, { facts });
+    // The colleague saves while the request is on its way. A live update would merge an earlier change without a refusal.
+    await page.route(
+      (url) => url.pathname.endsWith('/draft'),
+      async (route) => {
+        await system.send('omar.officer', 'put', `/api/returns/${caseRef}/draft`, { facts });
+        await route.continue();
+      },
+      { times: 1 },
+    );
     const keep = page.getByRole('button', { name: 'Save as draft' });
     await keep.click();
     await page.getByText('This record has changed since you opened it').waitFor();

@@ -1,4 +1,4 @@
-import { vocabularyLabelsIn } from '@safeguard/contracts';
+import { organisationLabel, vocabularyLabelsIn } from '@safeguard/contracts';
 import { html } from '@safeguard/pages';
 import type { Html } from '@safeguard/pages';
 import type { Reader } from './layout.js';
@@ -32,7 +32,7 @@ export function demonstrationChoices({ language, text }: Reader, users: readonly
   });
   const others = users
     .filter(({ sub }) => FIRST[sub] === undefined)
-    .map(({ sub, name, roles, organisation }) => choice(sub, name, `${namesOf(roles)} (${organisation})`));
+    .map(({ sub, name, roles, organisation }) => choice(sub, name, `${namesOf(roles)} (${organisationLabel(organisation)})`));
   return html`<section>
     <h2>${text.chooseRole}</h2>
     <p class="warning">${text.demonstration}</p>
