@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { caseNumberOf, localTime } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts, until } from '@safeguard/testing';
-import { baselineCase, caseOf, dayFrom, waitForState, createReadyCase, requestFor } from '../e2e/cases.js';
+import { baselineCase, caseOf, dayFrom, giveContent, waitForState, createReadyCase, requestFor } from '../e2e/cases.js';
 import { accessibilityViolations, ConsoleInBrowser, storedDataOf, show, tracesOf } from './browser.js';
 import { catalogueOf } from './catalogue-files.js';
 import { countClicks, dateKeystrokes, touchInputOf, inLongList, keyboardOf, textOf } from './interactions.js';
@@ -80,6 +80,7 @@ describe('from registration to follow-up', () => {
     };
     const caseRef = await (isOnPhone ? completeDraft : registerByKeyboard)(page, label);
     await page.getByText(label('case:answer.awaiting-support')).waitFor();
+    await giveContent(system, caseRef);
     if (isOnPhone) {
       // The age band must read 0-11, not 11-0, in right-to-left text.
       await input.press(label('travellers:add'));

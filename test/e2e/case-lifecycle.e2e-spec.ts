@@ -484,7 +484,7 @@ inFullRun('AL-46: leaving demonstration mode alerts the operator', async () => {
   await waitForAlert('otto.operator', 'AL-46');
 });
 
-/** The alerts that other specs raise: those for assistance, transnational packages, reception, stops, disqualification and refusal. */
+/** The alerts that other specs raise. */
 const RAISED_ELSEWHERE = [
   'AL-56',
   'AL-57',
@@ -532,6 +532,7 @@ const RAISED_ELSEWHERE = [
   'AL-100',
   'AL-104',
   'AL-112',
+  'AL-114',
   'AL-120',
   'AL-122',
   'AL-133',

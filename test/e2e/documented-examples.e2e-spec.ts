@@ -88,7 +88,7 @@ test('a monitor keeps a checkpoint, and the log is verified against it', async (
   await expect(run('mona.monitor', verifying)).resolves.toMatch(/entries/);
 });
 
-test.each(['operations/sign-in', 'operations/external-users'])('the issuers in %s are valid settings', (page) => {
+test.each(['reference/issuers', 'operations/external-users'])('the issuers in %s are valid settings', (page) => {
   const issuers = examplesIn(page, 'json').map((example) => example.replaceAll('<tenant>', 'tenant'));
   expect(oidcIssuers(`[${issuers.join()}]`)).toHaveLength(issuers.length);
 });

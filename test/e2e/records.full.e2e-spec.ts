@@ -1,5 +1,5 @@
 import { baselineEvidence, baselineFacts, until } from '@safeguard/testing';
-import { confirmAllServices, dayFrom, waitForState } from './cases.js';
+import { confirmAllServices, dayFrom, giveContent, waitForState } from './cases.js';
 import { recordsWithGeneratedDestinations } from './ctdc.js';
 import { TestSystem } from './test-system.js';
 
@@ -69,6 +69,7 @@ test('imported register records are reviewed, get support requests, and are refu
       1,
     );
     expect({ status: completed.status, body: completed.body }).toMatchObject({ status: 200 });
+    await giveContent(system, caseRef);
     await waitForState(system, caseRef, 'awaiting-support');
     // The review can finish before the partner's request is amended, and the first request can then no longer be confirmed.
     const amended = 'SELECT FROM support_request WHERE case_ref = $1 AND revision = 2';
