@@ -27,8 +27,8 @@ const brokenLinks = (page: string, markdown: string) =>
   });
 
 test('finds missing files, images and anchors, but ignores code and external links', () => {
-  const markdown = '[a](none.md) ![b](none.webp) [c](#none) [d](#codes) [e](../README.md) `[f](none.md)` [g](https://example.org)';
-  expect(brokenLinks('docs/glossary.md', markdown)).toEqual(['none.md', 'none.webp', '#none']);
+  const markdown = '[a](none.md) ![b](none.webp) [c](#none) [d](#operation) [e](../README.md) `[f](none.md)` [g](https://example.org)';
+  expect(brokenLinks('docs/limits.md', markdown)).toEqual(['none.md', 'none.webp', '#none']);
 });
 
 test('every link in a Markdown page leads to an existing file and heading', () => {

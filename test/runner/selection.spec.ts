@@ -61,6 +61,6 @@ test('unit specs of another application run only after a change to a library', (
 });
 
 test('a changed page of the manual selects unit specs only', () => {
-  expect(quickSpecs(['docs/glossary.md'], specs)).toContain('test/docs/links.spec.ts');
-  expect(serviceSpecsFor('docs/glossary.md')).toEqual([]);
+  expect(quickSpecs(['docs/limits.md'], specs)).toContain('test/docs/links.spec.ts');
+  expect(serviceSpecsFor('docs/limits.md')).toEqual([]);
 });
