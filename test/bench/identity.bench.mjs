@@ -120,7 +120,7 @@ async function list(source, keys) {
   const plain = JSON.stringify(identity);
   const inTheClear = {
     queryTokens: (text) => vault.queryTokens(text),
-    openPersons: () => Promise.resolve({ knows: () => true, open: () => JSON.parse(plain) }),
+    openPersons: () => Promise.resolve({ hasKeyOf: () => true, decrypt: () => JSON.parse(plain) }),
   };
   // The one list for which names are opened: whoever was looked for by name. As a request gets it, on record and committed.
   const searched = (names) => {

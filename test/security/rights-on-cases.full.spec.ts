@@ -31,7 +31,7 @@ const ORGANISATIONS: Readonly<Record<Relationship, string>> = {
   invited: 'legal-aid',
   supporting: 'ngo-harbour',
 };
-const INVITED: readonly Role[] = ['representative', 'guardian', 'counsellor', 'identifier'];
+const INVITED: readonly Role[] = ['representative', 'guardian', 'counsellor', 'identifier', 'assessor'];
 
 type Call = Operation & { readonly act: Act };
 const CALLS = OPERATIONS.filter(
@@ -91,9 +91,9 @@ function expected({ call, role, stands: relationship, state }: Attempt): string 
     relation === 'mandate' ? relationship !== 'own' : relation === relationship && !isWithoutSupport,
   );
   if (!holds || (state === 'draft' && relationship !== 'own')) return '404 not-found';
-  // A draft can have neither a reintegration plan nor a journey.
+  // A draft has no reintegration plan, journey or assessment.
   if (state === 'draft' && /\/plan(\/|$)/.test(call.path)) return '404 not-found';
-  if (state === 'draft' && call.path.endsWith('/gate-sheets')) return '409 not-submitted';
+  if (state === 'draft' && /\/(gate-sheets|assessment)$/.test(call.path)) return '409 not-submitted';
   // Registration applies to drafts, and an erasure checks its own preconditions.
   const reads = call.method === 'get' || ['return.register', 'erasure.request'].includes(call.act);
   if (reads) return 'through';
@@ -108,14 +108,21 @@ async function answer(each: Attempt): Promise<string> {
   const { method, path, body } = each.call;
   const query = QUERIES.find(([of]) => of.test(`${method} ${path}`))?.[1] ?? '';
   const token = await intake.issuer.token(userOf(each));
-  const given = { actId: file.actId, by: path.endsWith('/withdrawal') ? 'person' : 'police', with: relative.caseRef };
+  const given = {
+    actId: file.actId,
+    by: path.endsWith('/withdrawal') ? 'person' : 'police',
+    with: relative.caseRef,
+    encounteredAt: intake.clock.now().toISOString(),
+    draftDigest: '0'.repeat(64),
+  };
+  const address = path.replace('{caseRef}', file.caseRef).replace('{partId}', 'protection');
   const [type, content] = TAKES_A_FILE.test(`${method} ${path}`)
     ? ['application/pdf', '%PDF']
     : ['application/json', body && JSON.stringify(BODIES[each.call.name] ?? sampleOf(body, given))];
   const ask = () =>
     pool.request({
       method: method.toUpperCase(),
-      path: path.replace('{caseRef}', file.caseRef).replace(/\{\w+\}/g, () => randomUUID()) + query,
+      path: address.replace(/\{\w+\}/g, () => randomUUID()) + query,
       headers: {
         ...{ authorization: `Bearer ${token}`, 'idempotency-key': randomUUID(), 'if-match': '"1"' },
         ...(content === undefined ? {} : { 'content-type': type }),
@@ -147,9 +154,14 @@ const QUERIES: readonly (readonly [of: RegExp, query: string])[] = [
   [/^get .*\/access\/elsewhere$/, '?userId=somebody'],
 ];
 const TAKES_A_FILE = /^post .*\/(files|copy|receipt)$/;
-/** Ending a stop needs either `reasons` or `answers`, so the request schema marks neither as required. */
+/** Valid bodies that cannot be generated, because the request schema does not state all their rules. */
 const BODIES: Readonly<Record<string, object>> = {
   'POST /api/returns/{caseRef}/stop/end': { reasons: 'The threat was assessed, and no longer exists.' },
+  'POST /api/returns/{caseRef}/senior-review': {
+    outcome: 'favourable',
+    answers: [{ safeguard: 'SG-44', reasons: 'The safety plan answers the threat.' }],
+  },
+  'PUT /api/returns/{caseRef}/assessment/parts/{partId}': { version: 0, text: {}, citations: [] },
 };
 
 const REFUSALS = /^(403 forbidden|404 not-found|409 not-submitted|5\d\d)/;
