@@ -1,5 +1,5 @@
 # One image for every service; the command selects which one runs. docker-compose.yml builds and starts it.
-FROM node:24.21.0-bookworm-slim AS build
+FROM node:26.15.1-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --include=dev --no-audit --no-fund
@@ -10,12 +10,12 @@ COPY apps apps
 RUN node deploy/local/install.mjs
 
 # Without development tools.
-FROM node:24.21.0-bookworm-slim AS dependencies
+FROM node:26.15.1-bookworm-slim AS dependencies
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --omit=dev --omit=optional --ignore-scripts --no-audit --no-fund
 
-FROM node:24.21.0-bookworm-slim
+FROM node:26.15.1-bookworm-slim
 LABEL org.opencontainers.image.version="0.4.0"
 ENV NODE_ENV=production TZ=UTC HOST=0.0.0.0 MALLOC_ARENA_MAX=2 MALLOC_TRIM_THRESHOLD_=131072 NODE_OPTIONS="--max-old-space-size=256 --max-semi-space-size=8"
 WORKDIR /app

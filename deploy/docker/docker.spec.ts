@@ -70,7 +70,7 @@ describe('Dockerfile', () => {
     const bases = instructions.filter((line) => line.startsWith('FROM ')).map((line) => line.split(' ')[1]);
     expect(bases.length).toBeGreaterThanOrEqual(3);
     expect(new Set(bases).size).toBe(1);
-    expect(bases[0]).toMatch(/^node:24\.\d+\.\d+-\w+/);
+    expect(bases[0]).toMatch(/^node:26\.\d+\.\d+-\w+/);
   });
 
   test('runs as a non-root user, given by number so that an engine can check it', () => {

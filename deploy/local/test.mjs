@@ -21,7 +21,7 @@ const bin = (path) => join(REPOSITORY, 'node_modules', path);
 
 /** These follow the imports of scripts into `dist/`. */
 const NEED_THE_BUILD = [
-  ['Directions of dependencies', bin('dependency-cruiser/bin/dependency-cruise.mjs'), ['apps', 'libs', 'test']],
+  ['Directions of dependencies', bin('dependency-cruiser/bin/dependency-cruiser.mjs'), ['apps', 'libs', 'test']],
   ['Dead code', bin('knip/bin/knip.js'), []],
 ];
 
@@ -46,10 +46,8 @@ function quickChecks(changed) {
 const PUBLISHERS_FILES = join(REPOSITORY, '../shared/data');
 const NO_FILES = 'there are no files of publishers in ../shared/data: what reads them was tested on invented rows, or not at all';
 
-/** A later Node does not know this option, and would not start. */
-const LATER_OPTIMISED = process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : [];
-/** Most code of checks and tests runs too seldom to repay being optimised, and leaves much short-lived garbage. Workers inherit these. */
-const FOR_SHORT_RUNS = [...LATER_OPTIMISED, '--max-semi-space-size=64'];
+/** Checks and tests leave much short-lived garbage. Workers inherit this. */
+const FOR_SHORT_RUNS = ['--max-semi-space-size=64'];
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 let stopped = false;

@@ -10,7 +10,6 @@ import type { Broker } from '../../deploy/local/servers/rabbitmq.mjs';
 import { condaPrefix } from './programs.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-newest-'));
-let node: string;
 let database: PostgresServer;
 let broker: Broker;
 const stops: (() => Promise<void>)[] = [];
@@ -30,8 +29,7 @@ async function startBrokerFrom(prefix: string): Promise<Broker> {
 }
 
 beforeAll(async () => {
-  const prefix = await condaPrefix('newest-servers', ['nodejs=24', 'rabbitmq-server=4.2', 'postgresql=18']);
-  node = join(prefix, 'bin/node');
+  const prefix = await condaPrefix('newest-servers', ['rabbitmq-server=4.2', 'postgresql=18']);
   const programs = { bin: join(prefix, 'bin') };
   database = await startPostgres({ dataDir: join(folder, 'postgres'), password: newPassword(), durable: false, programs });
   stops.push(() => database.stop());
@@ -43,21 +41,20 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('the end-to-end tests pass on Node 24, RabbitMQ 4 and PostgreSQL 18', async () => {
+test('the end-to-end tests pass on RabbitMQ 4 and PostgreSQL 18', async () => {
   const client = new pg.Client(database.url);
   await client.connect();
   const { rows } = await client.query('SHOW server_version');
   await client.end();
   expect(rows[0].server_version).toMatch(/^18\./);
   expect(await evaluate(broker.control, 'rabbit_misc:version().')).toMatch(/^"4\./);
-  expect(await runToEnd(node, ['--version'])).toMatch(/^v24\./);
 
   const report = join(folder, 'report.json');
   const servers = { TEST_DATABASE_URL: database.url, TEST_AMQP_URL: broker.url, TEST_RABBIT_CONTROL: JSON.stringify(broker.control) };
-  const env = { ...process.env, ...servers, PATH: `${dirname(node)}:${process.env['PATH'] ?? ''}` };
+  const env = { ...process.env, ...servers };
   const jest = ['node_modules/jest/bin/jest.js', '--ci', '--forceExit', '--runInBand', '--json', `--outputFile=${report}`, 'test/e2e/'];
   const onLine = (line: string) => /^(PASS|FAIL|Tests:)/.test(line) && process.stderr.write(`newest servers: ${line}\n`);
-  const failure = await runToEnd(node, jest, { env, onLine }).then(() => undefined, String);
+  const failure = await runToEnd(process.execPath, jest, { env, onLine }).then(() => undefined, String);
   const { testResults, numPassedTests } = JSON.parse(readFileSync(report, 'utf8'));
   expect(testResults.flatMap(({ name, status, message }) => (status === 'failed' ? [`${name}\n${message}`] : []))).toEqual([]);
   expect(failure).toBeUndefined();

@@ -10,7 +10,6 @@ import { httpProxyTo, testCertificate } from '@safeguard/testing';
 import type { HttpProxy } from '@safeguard/testing';
 
 const HOOKS = new URL('../runner/typescript.hooks.mjs', import.meta.url).href;
-const WITH_TYPESCRIPT = `data:text/javascript,${encodeURIComponent(`import { register } from 'node:module'; register("${HOOKS}");`)}`;
 const TUNNELS = ['feed.test:443', 'webhook.test:443', 'sign-in.test:443', 'keys.test:443', 's3.test:443', 'vault.test:8200'];
 const CALLS = ['feed', 'webhook', 'signIn', 'signingKeys', 's3', 'vault', 'loopback'];
 
@@ -39,7 +38,7 @@ afterAll(() => {
 
 async function outcomesWith(settings: Record<string, string>): Promise<unknown> {
   const child = fork(new URL('./calling-service.ts', import.meta.url), [join(folder, 'token'), `https://localhost:${String(port())}`], {
-    execArgv: ['--import', WITH_TYPESCRIPT],
+    execArgv: ['--import', HOOKS],
     env: { HOME: process.env['HOME'], LOG_LEVEL: 'silent', HTTPS_PROXY: proxy.url.replace('//', '//user:p%40ss@'), ...settings },
   });
   const exit = once(child, 'exit');

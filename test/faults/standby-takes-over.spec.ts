@@ -14,7 +14,6 @@ import { newPassword, startPostgres } from '../../deploy/local/servers/postgres.
 import type { PostgresServer } from '../../deploy/local/servers/postgres.mjs';
 
 const HOOKS = new URL('../runner/typescript.hooks.mjs', import.meta.url).href;
-const WITH_TYPESCRIPT = `data:text/javascript,${encodeURIComponent(`import { register } from 'node:module'; register("${HOOKS}");`)}`;
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-standby-'));
 const options = { dataDir: join(folder, 'postgres'), password: newPassword(), settings: { fsync: 'off' } };
 let server: PostgresServer;
@@ -57,7 +56,7 @@ test('a service refuses a database that was recreated under the same name', asyn
 
 test('a service survives a database crash, never reads from a standby, and exits before using a promoted standby', async () => {
   const child = fork(new URL('./asking-service.ts', import.meta.url), {
-    execArgv: ['--import', WITH_TYPESCRIPT],
+    execArgv: ['--import', HOOKS],
     env: { ...process.env, DATABASE_URL: urlOf('postgres'), LOG_LEVEL: 'error' },
     stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
   });

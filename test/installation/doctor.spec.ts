@@ -61,11 +61,9 @@ test('broker: reports whether it is unreachable, lacks its queues, or is ready',
 });
 
 test.each([
-  ['Node', '18.20.1', '2027-01-04', 'no longer gets fixes'],
-  ['Node', '20.19.5', '2027-01-04', 'no longer gets fixes'],
-  ['Node', '22.13.0', '2027-01-04', undefined],
-  ['Node', '22.13.0', '2027-03-01', 'only until 2027-04-30'],
-  ['Node', '25.1.0', '2027-01-04', 'no longer gets fixes'],
+  ['Node', '26.15.1', '2027-01-04', undefined],
+  ['Node', '26.15.1', '2029-03-01', 'only until 2029-04-30'],
+  ['Node', '26.15.1', '2029-05-01', 'no longer gets fixes'],
   ['Node', '28.0.0', '2027-11-01', undefined],
   ['PostgreSQL', '15', '2027-01-04', undefined],
   ['PostgreSQL', '15', '2027-11-12', 'no longer gets fixes'],

@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import { FACT_NAMES, FACTS } from '@safeguard/contracts';
 import type { FactName, Facts } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts, baselineWindow, FULL_RUN } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DestinationReading } from '../../apps/country-risk/src/country/profile.js';
 import { evaluateReview } from '../../apps/country-risk/src/review/evaluate-review.js';
 import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
@@ -82,10 +82,10 @@ function closedBy(start: NonNullable<ReturnType<typeof revised>>, rows: readonly
   return { closed, revisions };
 }
 
-test('no sequence of updates closes a safeguard without an officer', () => {
+test('no sequence of updates closes a safeguard without an officer', async () => {
   let applied = 0;
   const cases = fc.tuple(someFacts(8), fc.subarray(CODED, { maxLength: 25 }), fc.constantFrom('21-29', '16-17', 'unknown'));
-  fc.assert(
+  await fc.assert(
     fc.property(cases, fc.array(someFacts(10), { minLength: 1, maxLength: 5 }), fc.boolean(), (drawn, rows, wasImported) => {
       const start = caseWith(...drawn);
       fc.pre(start !== undefined);

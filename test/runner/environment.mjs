@@ -1,16 +1,3 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
-
-/**
- * Node 20 hands every storage that was ever used on to every new promise, and the runner of each file brings one of its own: the
- * later files of a worker took three times as long as alone. A storage that is disabled enables itself when it is used again.
- */
-const storages = new Set();
-const { run } = AsyncLocalStorage.prototype;
-AsyncLocalStorage.prototype.run = function (...args) {
-  storages.add(this);
-  return run.apply(this, args);
-};
-
 /** Jest asks for a hundred, and every `expect` takes three stacks whether it fails or not. */
 const STACK_FRAMES = 10;
 
@@ -35,8 +22,6 @@ export default class NativeEnvironment {
     globalThis.console = this.#console;
     process.exit = this.#exit;
     Object.assign(process.env, this.#hidden);
-    for (const storage of storages) storage.disable();
-    storages.clear();
   }
   exportConditions() {
     return ['node', 'node-addons'];

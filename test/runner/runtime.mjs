@@ -2,14 +2,13 @@
  * Runs spec files in Node itself instead of jest's sandbox: what they import is loaded once a worker, not once a file, and runs as
  * fast as it does in production. Specs share modules therefore, as services of one process would; `jest.mock` does not exist.
  */
-import { createRequire, register } from 'node:module';
+import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { sourceMaps } from './compiled-typescript.mjs';
+import './typescript.hooks.mjs';
 
-const HOOKS = new URL('./typescript.hooks.mjs', import.meta.url).href;
-register(HOOKS);
 // A process that a service forks inherits these arguments, and so runs from the sources too.
-process.execArgv.push(`--import=data:text/javascript,import { register } from 'node:module'; register(${JSON.stringify(HOOKS)});`);
+process.execArgv.push(`--import=${import.meta.resolve('./typescript.hooks.mjs')}`);
 
 // An interrupted run takes its workers along: connections of the tests would keep them alive. Looked for, as a listener would keep alive the others.
 if (process.connected) setInterval(() => process.connected || process.kill(process.pid, 'SIGKILL'), 1_000).unref();

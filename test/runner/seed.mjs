@@ -1,5 +1,5 @@
 /** Property tests draw the same cases in every run. `npm run test:full` sets a new seed each time, and prints it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 process.env.TEST_SEED ??= '11';
 fc.configureGlobal({ seed: Number(process.env.TEST_SEED) });

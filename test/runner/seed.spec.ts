@@ -1,7 +1,7 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
-test('random test cases are the same in every run, unless another seed is set', () => {
-  const draw = (): number[] => fc.sample(fc.integer(), 5);
-  expect(draw()).toEqual(draw());
+test('random test cases are the same in every run, unless another seed is set', async () => {
+  const draw = () => fc.sample(fc.integer(), { numRuns: 5 });
+  expect(await draw()).toEqual(await draw());
   expect(fc.readConfigureGlobal().seed).toBe(Number(process.env['TEST_SEED']));
 });

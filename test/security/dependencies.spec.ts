@@ -66,8 +66,8 @@ test('ASVS 11.2.1: cryptography comes only from Node and the listed packages', (
   const found = new Set(
     inProduction.map(([path]) => nameOf(path).replace(/^(@peculiar)\/.*/, '$1')).filter((name) => named.test(name) || name === '@peculiar'),
   );
-  // These provide token signatures, passkey certificates, one-time codes, and digests in file formats.
-  const ofServices = ['@noble/hashes', '@peculiar', 'asn1js', 'fast-sha256', 'hash.js', 'jose'];
+  // These provide token signatures, passkey certificates and one-time codes.
+  const ofServices = ['@noble/hashes', '@peculiar', 'asn1js', 'jose'];
   const ofBackups = ['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/post-quantum'];
   expect([...found].toSorted()).toEqual([...ofServices, ...ofBackups].toSorted());
 });

@@ -1,6 +1,5 @@
-/** Loaded first by what people type: a Node that the dependencies exclude would fail somewhere else, and less clearly. */
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (!((major === 20 && minor >= 19) || (major === 22 && minor >= 13) || major >= 24)) {
-  console.error(`This needs Node 20 (from 20.19), 22 (from 22.13), or 24 or newer; here runs ${process.versions.node}.`);
+/** Loaded first by what people type: an older Node would fail somewhere else, and less clearly. */
+if (Number.parseInt(process.versions.node) < 26) {
+  console.error(`Return Safeguard needs Node 26 or newer, but this is Node ${process.versions.node}. Install it from https://nodejs.org.`);
   process.exit(1);
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addWorkingDays } from './working-days.js';
 import { instantOf, localTime } from './vocabulary/zone-time.js';
 
@@ -20,9 +20,9 @@ test('adding working days terminates even for a calendar without working days', 
   expect(addWorkingDays(new Date('2026-01-01T00:00:00Z'), 1, calendar({ weekend: [1, 2, 3, 4, 5, 6, 7] })).getTime()).toBeGreaterThan(0);
 });
 
-test('converting between an instant and its local time is consistent in every time zone', () => {
+test('converting between an instant and its local time is consistent in every time zone', async () => {
   const zones = ['UTC', 'Europe/Berlin', 'Asia/Kathmandu', 'America/St_Johns', 'Pacific/Apia'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...zones), fc.integer({ min: 1_700_000_000, max: 2_000_000_000 }), (zone, seconds) => {
       const local = localTime(new Date(Math.floor(seconds / 60) * 60_000), zone);
       expect(localTime(instantOf(local, zone), zone)).toEqual(local);

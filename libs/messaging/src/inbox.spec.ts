@@ -3,7 +3,7 @@ import { newId } from '@safeguard/platform';
 import { AdjustableClock, testDatabase, testVhost, until } from '@safeguard/testing';
 import type { TestDatabase, TestVhost } from '@safeguard/testing';
 import { Clock } from '@safeguard/platform';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pg from 'pg';
 import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted, TEST_SCHEMA } from '../test/harness.js';
 import type { ServiceUnderTest } from '../test/harness.js';
@@ -120,7 +120,7 @@ test('keeps the highest revision and handles each message once, despite late, du
     delivered += batch.length;
   };
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.record({ of: fc.nat(4), revision: fc.integer({ min: 1, max: 6 }) }), { minLength: 1, maxLength: 40 }),
       fc.array(fc.nat(1_000), { minLength: 80, maxLength: 80 }),
       async (messages, shuffle) => {

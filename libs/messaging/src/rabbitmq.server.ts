@@ -162,7 +162,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
   private invoke(type: string, payload: unknown, context: DeliveryContext): Promise<unknown> {
     const handler = this.handlerOf(type);
     return new Promise((resolve, reject) => {
-      this.onProcessingStartHook(this.transportId, context, async () => {
+      void this.onProcessingStartHook(this.transportId, context, async () => {
         try {
           const result: unknown = await handler(payload, context);
           resolve(isObservable(result) ? await lastValueFrom(result, { defaultValue: undefined }) : result);

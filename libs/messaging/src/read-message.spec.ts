@@ -13,7 +13,7 @@ import { declaredFields, newId } from '@safeguard/platform';
 import { baselineEvidence, baselineFacts, baselineWindow } from '@safeguard/testing';
 import { plainToInstance } from 'class-transformer';
 import { validateSync } from 'class-validator';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { submitted, plain } from '../test/harness.js';
 import { readMessage, writeMessage } from './read-message.js';
 
@@ -85,7 +85,7 @@ test.each([
   expect(invalidTextOf({ ...plain(file()), ...change })).toContain(text);
 });
 
-test('the fast check agrees with the full validator, except that it also rejects a list in place of a nested object', () => {
+test('the fast check agrees with the full validator, except that it also rejects a list in place of a nested object', async () => {
   const plain = file() as unknown as Record<string, unknown>;
   const values = fc.oneof(
     fc.constantFrom<unknown>(
@@ -109,7 +109,7 @@ test('the fast check agrees with the full validator, except that it also rejects
     ),
     fc.jsonValue(),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(plain)), values, (field, value) => {
       const changed = JSON.parse(JSON.stringify({ ...plain, [field]: value })) as Record<string, unknown>;
       const full = plainToInstance(ReturnSubmitted, changed);

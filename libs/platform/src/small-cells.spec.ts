@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { partsOf, shareOf } from './small-cells.js';
 
 test.each([
@@ -13,9 +13,9 @@ test.each([
   expect(shareOf(count, total)).toEqual(expected);
 });
 
-test('no number from 1 to 4 can be read or computed from what is published', () => {
+test('no number from 1 to 4 can be read or computed from what is published', async () => {
   const small = (value: number): boolean => value >= 1 && value <= 4;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(200), fc.nat(200), (part, rest) => {
       const { total, count, rate } = shareOf(part, part + rest);
       const known = [total, count, total === null || count === null ? null : total - count].filter((value) => value !== null);
@@ -36,8 +36,8 @@ test.each([
   expect(partsOf(counts)).toEqual(expected);
 });
 
-test('no count from 1 to 4 can be derived from the other counts and the total', () => {
-  fc.assert(
+test('no count from 1 to 4 can be derived from the other counts and the total', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(30), { minLength: 2, maxLength: 6 }), (parts) => {
       const { total, counts } = partsOf(parts);
       const shown = counts.filter((count) => count !== null);

@@ -1,6 +1,6 @@
 import { EVIDENCE_KINDS, FACTS, PENDING_VALUES, SERVICES } from '@safeguard/contracts';
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compileCondition, count, DatedEvidence, decide, declaredGates, holds, resolve, RuleError } from './index.js';
 import type { EvidenceState, Mode, Purpose, Reading, RuleEnvironment } from './index.js';
 
@@ -300,8 +300,8 @@ describe('unknown facts never help, for every condition the loader accepts', () 
   });
   const evidence = fc.record({ 'EV-01': fc.boolean(), 'EV-04': fc.boolean(), 'EV-09': fc.boolean(), 'EV-12': fc.boolean() });
 
-  test('answering an unknown or adding evidence never makes a further rule apply, or a met rule unmet', () => {
-    fc.assert(
+  test('answering an unknown or adding evidence never makes a further rule apply, or a met rule unmet', async () => {
+    await fc.assert(
       fc.property(tree(cautious), tree(strict), facts, facts, evidence, evidence, (applies, met, before, answers, had, added) => {
         const after = Object.fromEntries(
           Object.entries(before).map(([name, at]) => [name, at === 'unknown' ? answers[name as keyof typeof answers] : at]),

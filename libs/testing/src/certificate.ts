@@ -23,5 +23,5 @@ export function testCertificate(...hosts: readonly string[]): { readonly cert: s
   const subjectKey = publicKey.export({ type: 'spki', format: 'der' });
   const signed = sequence(version, serial, SHA256_WITH_RSA, name, validity, name, subjectKey, der(0xa3, sequence(altNames)));
   const certificate = sequence(signed, SHA256_WITH_RSA, der(0x03, Buffer.from([0]), sign('sha256', signed, privateKey)));
-  return { cert: new X509Certificate(certificate).toString(), key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() };
+  return { cert: new X509Certificate(certificate).toString(), key: privateKey.export({ type: 'pkcs8', format: 'pem' }) };
 }

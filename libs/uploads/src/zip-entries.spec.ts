@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import { zipEntries } from './zip-entries.js';
 
@@ -41,16 +41,11 @@ test('an archive with too many files is rejected', async () => {
 test('a corrupted or truncated archive either throws the caller’s error or is unpacked', async () => {
   const changes = fc.array(fc.tuple(fc.nat(), fc.nat(255)), { maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(
-      fc.constantFrom(plain, zip64),
-      changes,
-      fc.option(fc.nat(300), { nil: undefined, freq: 2 }),
-      (made, changed, length) => {
-        const zip = made().subarray(0, length);
-        for (const [at, value] of changed) zip[at % zip.length] = value;
-        return unpacked(zip).then(Array.isArray, (error: unknown) => error instanceof Refusal);
-      },
-    ),
+    fc.property(fc.constantFrom(plain, zip64), changes, fc.option(fc.nat(300), { nil: undefined, freq: 2 }), (made, changed, length) => {
+      const zip = made().subarray(0, length);
+      for (const [at, value] of changed) zip[at % zip.length] = value;
+      return unpacked(zip).then(Array.isArray, (error: unknown) => error instanceof Refusal);
+    }),
     { numRuns: 500 },
   );
 });

@@ -1,5 +1,5 @@
 import { COUNTRIES, LANGUAGES } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as values from './index.js';
 
 describe('dates', () => {
@@ -58,13 +58,13 @@ describe('dates', () => {
     expect(values.parseDate('1998-04-02T22:00:00.000Z')).toEqual({ date: '1998-04-02', assumed: 'time-zone' });
   });
 
-  test('reads every day as CLDR writes it in every input language', () => {
+  test('reads every day as CLDR writes it in every input language', async () => {
     const day = fc.date({ min: new Date('1920-01-01'), max: new Date('2090-01-01'), noInvalidDate: true });
     const isReadBack = (date: Date, locale: string, dateStyle: 'medium' | 'long'): void => {
       const text = new Intl.DateTimeFormat(locale, { dateStyle, timeZone: 'UTC' }).format(date);
       expect([text, values.parseDate(text, { order: 'day-first' })]).toEqual([text, { date: date.toISOString().slice(0, 10) }]);
     };
-    fc.assert(fc.property(day, fc.constantFrom(...LANGUAGES), fc.constantFrom('medium', 'long'), isReadBack), {
+    await fc.assert(fc.property(day, fc.constantFrom(...LANGUAGES), fc.constantFrom('medium', 'long'), isReadBack), {
       numRuns: 400,
     });
   });

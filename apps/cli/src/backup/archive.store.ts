@@ -4,12 +4,12 @@ import type { Hash } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
 import { mkdir, mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { PassThrough, Readable } from 'node:stream';
+import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { ReadableStream } from 'node:stream/web';
 import { Decrypter, Encrypter } from 'age-encryption';
-import { create, extract, Parser } from 'tar';
+import { create, entries, extract } from 'tar';
 import type { ReadEntry } from 'tar';
 import type { BackupKey } from './backup-key.store.js';
 
@@ -47,15 +47,8 @@ export async function archivesIn(folder: string, kind: Description['kind']): Pro
 
 export const pack = (folder: string, paths: string[]): Content => create({ cwd: folder, follow: true, strict: true }, paths);
 
-/** Extracts a tar stream into a folder. A byte stream first converts the content to buffers, because tar misreads plain byte arrays. */
-export function unpack(content: Content, folder: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const target = extract({ cwd: folder, strict: true, preserveOwner: false });
-    target.on('error', reject);
-    target.on('close', resolve);
-    Readable.from(content, { objectMode: false }).on('error', reject).pipe(target);
-  });
-}
+export const unpack = (input: Content, folder: string): Promise<void> =>
+  extract({ input, cwd: folder, strict: true, preserveOwner: false });
 
 async function* withHashing(content: Content, hash: Hash): Content {
   for await (const chunk of content) {
@@ -107,7 +100,7 @@ export async function writeArchive(folder: string, description: Description, mem
     await encryptTo(join(working, `${MANIFEST}.age`), Readable.from([Buffer.from(JSON.stringify(manifest))]), key);
     const archive = join(working, nameOf(description));
     const names = [MANIFEST, ...Object.keys(members)].map((name) => `${name}.age`);
-    await pipeline(Readable.from(pack(working, names)), createWriteStream(archive, { mode: 0o600, flush: true }));
+    await pipeline(pack(working, names), createWriteStream(archive, { mode: 0o600, flush: true }));
     await verifyArchive(archive, description.kind, key);
     await rename(archive, join(folder, nameOf(description)));
     return join(folder, nameOf(description));
@@ -119,7 +112,7 @@ export async function writeArchive(folder: string, description: Description, mem
 async function decryptEntry(entry: ReadEntry, key: BackupKey): Promise<Content> {
   const decrypter = new Decrypter();
   decrypter.addIdentity(key.identity);
-  return decrypter.decrypt(ReadableStream.from<Uint8Array>(entry)).catch((cause: unknown) => {
+  return decrypter.decrypt(entry.body).catch((cause: unknown) => {
     throw (cause as Error).message.includes('no identity matched') ? new WrongKeyError() : cause;
   });
 }
@@ -130,23 +123,9 @@ export async function* membersOf(
   key: BackupKey,
   isWanted: (name: string) => boolean,
 ): AsyncGenerator<readonly [string, Content]> {
-  const entries = new PassThrough({ objectMode: true }).on('error', () => undefined); // The loop below rethrows the error.
-  const parser = new Parser({ strict: true, onReadEntry: (entry) => entries.write(entry) });
-  parser.on('error', (error: Error) => entries.destroy(error));
-  parser.on('end', () => entries.end());
-  const source = createReadStream(file).on('error', (error) => {
-    entries.destroy(error);
-    parser.end();
-  });
-  source.pipe(parser);
-  try {
-    for await (const entry of entries as AsyncIterable<ReadEntry>) {
-      const name = entry.path.replace(/\.age$/, '');
-      if (isWanted(name)) yield [name, await decryptEntry(entry, key)];
-      else entry.resume();
-    }
-  } finally {
-    source.destroy();
+  for await (const entry of entries(createReadStream(file), { strict: true })) {
+    const name = entry.path.replace(/\.age$/, '');
+    if (isWanted(name)) yield [name, await decryptEntry(entry, key)];
   }
 }
 

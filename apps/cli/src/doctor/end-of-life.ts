@@ -11,15 +11,7 @@ const PAGE = 'docs/operations/install.md#versions';
  */
 const PROGRAMS = {
   Node: {
-    ends: [
-      ['20', '2026-04-30'],
-      ['21', '2024-06-01'],
-      ['22', '2027-04-30'],
-      ['23', '2025-06-01'],
-      ['24', '2028-04-30'],
-      ['25', '2026-06-01'],
-      ['26', '2029-04-30'],
-    ],
+    ends: [['26', '2029-04-30']],
     fix: 'Install a long-term support release of Node that is newer, and restart.',
   },
   PostgreSQL: {

@@ -29,7 +29,7 @@ async function authenticationOf({ keyFile, secretFile }: MachineAccount): Promis
   if (secretFile !== undefined) return oidc.ClientSecretBasic((await readFile(secretFile, 'utf8')).trim());
   if (keyFile === undefined) throw new Error('Give the machine account’s --key-file or --secret-file.');
   const key = createPrivateKey(await readFile(keyFile));
-  const pem = key.export({ type: 'pkcs8', format: 'pem' }).toString();
+  const pem = key.export({ type: 'pkcs8', format: 'pem' });
   return oidc.PrivateKeyJwt(await importPKCS8(pem, key.asymmetricKeyType === 'rsa' ? 'RS256' : 'ES256'));
 }
 

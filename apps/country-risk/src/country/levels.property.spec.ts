@@ -1,6 +1,6 @@
 import { DESTINATION_LEVELS, LONGEST_JOURNEY_HOURS } from '@safeguard/contracts';
 import type { DestinationLevel } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { destinationLevel } from './destination-level.js';
 import { levelOfValue, readDimension } from './dimension-level.js';
@@ -46,10 +46,10 @@ describe('destination level', () => {
     expect(destinationLevel({}, rules)).toBe('unknown');
   });
 
-  test('property: a worse dimension never gives a milder level, and unknown ranks with extreme', () => {
+  test('property: a worse dimension never gives a milder level, and unknown ranks with extreme', async () => {
     const RANK: Record<DestinationLevel, number> = { low: 0, moderate: 1, high: 2, extreme: 3, unknown: 3 };
     const known = DESTINATION_LEVELS.filter((level) => level !== 'unknown');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.record(Object.fromEntries(rules.dimensions.map(({ code }) => [code, fc.constantFrom(...DESTINATION_LEVELS)]))),
         fc.constantFrom(...rules.dimensions.map(({ code }) => code)),

@@ -7,7 +7,7 @@ import { declareTopology } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { AdjustableClock, testAuditKeyFile, testDatabase, testIssuer, testVhost, until, untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase, TestIssuer, TestVhost } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import pg from 'pg';
 import request from 'supertest';
 import { serviceWithoutTimers } from '../../../../libs/messaging/test/drain.js';
@@ -139,7 +139,7 @@ describe('region overrides', () => {
     expect(d1(values, overrides, region, today)).toBe(expected);
   });
 
-  test('property: overrides lower only D1, by at most one step and never below moderate', () => {
+  test('property: overrides lower only D1, by at most one step and never below moderate', async () => {
     const LEVELS: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extreme'];
     const overrides = fc.array(
       fc.record({
@@ -150,7 +150,7 @@ describe('region overrides', () => {
       }),
       { maxLength: 6 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(overrides, fc.integer({ min: 0, max: 3_000 }), fc.constantFrom('MX-YUC', null), (drawn, deaths, region) => {
         const lawful = drawn.filter(({ effect, dimension, level }) => effect === 'raise' || (dimension === 'D1' && level !== 'low'));
         const values = [value('ucdp-deaths', deaths), value('wgi-rule-of-law', 50), value('human-development-index', 0.6)];

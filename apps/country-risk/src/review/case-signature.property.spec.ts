@@ -1,6 +1,6 @@
 import { addDays, EVIDENCE_KIND_CODES, FACTS } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, FactName, Facts } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DestinationReading } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
@@ -131,9 +131,9 @@ const twice = destination.chain((at) => afterChange(at).map((after) => [at, afte
 const factChange = fc.option(fc.constantFrom(...READ).chain((name) => valueOf(name).map((value): Facts => ({ [name]: value }))));
 const moves = fc.array(fc.oneof(fc.constantFrom(0, 0, 0, 1, -1), fc.integer({ min: -20, max: 20 })), { minLength: 1, maxLength: 31 });
 
-test('cases with the same verdict key have identical traces, before and after a change of their destination', () => {
+test('cases with the same verdict key have identical traces, before and after a change of their destination', async () => {
   let shared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(generatedCase, moves, factChange, twice, (of, by, change, [at, after]) => {
       const [one, other] = [caseOf(of), caseOf({ ...of, facts: { ...of.facts, ...change } }, by)];
       const key = verdictKey(signatureOf(one, rulebook, TODAY), at, rulebook, TODAY);
@@ -161,9 +161,9 @@ const fewRecords = (kinds: readonly EvidenceKind[]) =>
     { minLength: 2, maxLength: 4 },
   );
 
-test('the same verdict key gives the same verdict with one record fewer, one more companion, or on another day', () => {
+test('the same verdict key gives the same verdict with one record fewer, one more companion, or on another day', async () => {
   const generatedRecords = fc.tuple(record, record).chain(([one, other]) => fewRecords([one.kind, one.kind, other.kind]));
-  fc.assert(
+  await fc.assert(
     fc.property(generatedCase, generatedRecords, fc.constantFrom(null, 0, 9), destination, (of, records, window, at) => {
       const files = [records, ...records.map((left) => records.filter((each) => each !== left))];
       const reviews = [
@@ -196,9 +196,9 @@ test('the signature changes when a note written after a crisis expires before an
   expect(signatureOf(review, rulebook, day(1)).signature).not.toBe(signatureOf(review, rulebook, TODAY).signature);
 });
 
-test('a signature is valid until the day on which the case’s reading changes only because time has passed', () => {
+test('a signature is valid until the day on which the case’s reading changes only because time has passed', async () => {
   let held = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(generatedCase, destination, fc.integer({ min: 1, max: 45 }), (of, at, days) => {
       const review = caseOf(of);
       const signed = signatureOf(review, rulebook, TODAY);
@@ -252,9 +252,10 @@ test("changing a factor's threshold changes the scheme, so that intake is notifi
   expect(matchesScheme(signed, compileRulebook({ ...rulebook.content, factors }))).toBe(false);
 });
 
-test('a case is reviewed individually from the day on which its signature expires', () => {
+test('a case is reviewed individually from the day on which its signature expires', async () => {
   const signed = signatureOf(caseOf({ facts: {}, records: [], window: 5, child: false }), rulebook, TODAY);
   const cases = [day(0), day(1), null].map((signatureEnds) => ({ dueOn: day(9), signature: { ...signed, signatureEnds } }) as OutdatedCase);
-  const context = { profileVersion: 1, routeCrisis: null, destination: fc.sample(destination, 1)[0]!, rulebook, today: TODAY };
+  const [reading] = await fc.sample(destination, { numRuns: 1 });
+  const context = { profileVersion: 1, routeCrisis: null, destination: reading!, rulebook, today: TODAY };
   expect(partitionOutdated(cases, () => context).alone.map(({ one }) => one)).toEqual([cases[0]]);
 });

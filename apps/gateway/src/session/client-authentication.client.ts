@@ -20,7 +20,7 @@ function certificateWithKey(pem: string): { readonly certificate: X509Certificat
 /** Entra ID's certificate credentials: PS256, the certificate's thumbprint in the header, and the token endpoint as audience. */
 async function certificateAssertion(pem: string): Promise<oidc.ClientAuth> {
   const { certificate, key } = certificateWithKey(pem);
-  const signingKey = await importPKCS8(key.export({ type: 'pkcs8', format: 'pem' }).toString(), 'PS256');
+  const signingKey = await importPKCS8(key.export({ type: 'pkcs8', format: 'pem' }), 'PS256');
   const thumbprint = createHash('sha256').update(certificate.raw).digest('base64url');
   return (server, ...request) =>
     // oxlint-disable-next-line typescript/no-confusing-void-expression -- typed as void, but a promise that the library awaits

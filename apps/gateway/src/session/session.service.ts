@@ -18,10 +18,7 @@ export interface Tokens {
   readonly refreshToken?: string;
 }
 
-/**
- * The origin of a request. It is passed explicitly, unlike in the services, because entering a trace context slows every request in Node
- * 20.
- */
+/** The origin of a request. It is passed explicitly, because the gateway enters no trace context. */
 export interface RequestOrigin {
   /** The request's network, for the audit log. */
   readonly client?: string | undefined;

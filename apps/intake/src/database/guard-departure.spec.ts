@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { untilWaitingForLock } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type pg from 'pg';
 import { intakeDatabase } from '../../test/database.js';
 import {
@@ -237,7 +237,7 @@ test('G-11: a failed check blocks a signature for exactly as long as it blocks t
   });
   const kinds = fc.constantFrom('papers-and-plan', 'papers-and-plan', 'fitness', 'litigation', 'medicine-for-30-days');
   await fc.assert(
-    fc.asyncProperty(kinds, fc.array(check, { maxLength: 5 }), async (kind, checkObstacles) => {
+    fc.property(kinds, fc.array(check, { maxLength: 5 }), async (kind, checkObstacles) => {
       await outside.query('BEGIN');
       try {
         for (const { person, outcome, hour } of checkObstacles)

@@ -1,5 +1,5 @@
 import { SEVERITIES } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { quietUntil, timingOf } from './due-at.js';
 
 const at = (text: string) => new Date(text);
@@ -27,13 +27,13 @@ test.each([
   expect([timing.isCollected, timing.at.toISOString()]).toEqual([true, expected]);
 });
 
-test('never delays a critical notice, and never sends other notices in quiet hours or before their event', () => {
+test('never delays a critical notice, and never sends other notices in quiet hours or before their event', async () => {
   const minute = fc.integer({ min: 0, max: 1_439 });
   const quiet = fc.option(fc.record({ from: minute, to: minute }));
   const zone = fc.constantFrom('UTC', 'Europe/Berlin', 'Asia/Kathmandu', 'America/St_Johns');
   const digest = fc.constantFrom('immediate', 'hourly', 'daily');
   const seconds = fc.integer({ min: 1_790_000_000, max: 1_830_000_000 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...SEVERITIES, null), seconds, zone, quiet, digest, (severity, second, timeZone, hours, rhythm) => {
       const now = new Date(second * 1_000);
       const timing = timingOf({ kind: 'raised', severity }, now, { timeZone, quiet: hours, digest: rhythm });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { FACTS, SERVICE_CODES, KINDS_SPARING_SERVICES } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, FactName, Facts, ServiceCode } from '@safeguard/contracts';
 import { declaredGates } from '@safeguard/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
 import { loadCatalogue } from './catalogue.loader.js';
 import { evidenceOf, requiredServices, servicesOfParty } from './required-services.js';
@@ -150,14 +150,14 @@ test('housing is safe for mother and child only with evidence about the mother a
   expect(read(evidenceRecord('child', 'adverse', '2027-02-01'), mother)).toBe('adverse');
 });
 
-test('an adult always needs a service from each of the five groups, unless own housing or income is shown', () => {
+test('an adult always needs a service from each of the five groups, unless own housing or income is shown', async () => {
   const some = fc.record({
     childSituation: fc.constantFrom('not-a-child', 'with-parent', 'separated', 'unaccompanied', 'unknown'),
     safeHousing: fc.constantFrom('yes', 'no', 'unknown'),
     incomePlan: fc.constantFrom('yes', 'no', 'unknown'),
     isChild: fc.constantFrom('no', 'unknown'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(some, fc.boolean(), (known, withEvidence) => {
       const needed = codes(known, withEvidence ? EVERYTHING : onFile([]));
       const holds = (...group: ServiceCode[]): boolean => group.some((code) => needed.includes(code));
@@ -169,7 +169,7 @@ test('an adult always needs a service from each of the five groups, unless own h
   );
 });
 
-test('fewer known facts or less evidence never require fewer services', () => {
+test('fewer known facts or less evidence never require fewer services', async () => {
   const names = Object.keys(FACTS) as FactName[];
   const facts = fc.dictionary(
     fc.constantFrom(...names.filter((name) => FACTS[name].kind === 'tri')),
@@ -183,7 +183,7 @@ test('fewer known facts or less evidence never require fewer services', () => {
     familySupport: fc.constantFrom('supportive', 'neutral', 'hostile', 'none', 'unknown'),
     monitoringChoice: fc.constantFrom('accepted', 'declined', 'not-asked', 'unknown'),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(facts, rest, fc.constantFrom(...names), fc.boolean(), (tris, others, forgotten, withEvidence) => {
       const known = { ...tris, ...others } as Facts;
       const less = Object.fromEntries(Object.entries(known).filter(([name]) => name !== forgotten));

@@ -1,6 +1,6 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { facts, person } from '../../test/harness.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { monthsOf, withHeld } from './free-days.js';
 import { needOf } from '../catalogue/need/support-need.js';
 import type { SupportNeed } from '../catalogue/need/support-need.js';
@@ -224,7 +224,7 @@ test.each([
   expect(asked([candidate('a')], overrides)).toEqual([]);
 });
 
-test('matching is deterministic: the order of the partners given does not matter', () => {
+test('matching is deterministic: the order of the partners given does not matter', async () => {
   const partner = fc.record({
     partnerId: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'),
     outcomeScore: fc.constantFrom(null, 0.2, 0.9),
@@ -232,7 +232,7 @@ test('matching is deterministic: the order of the partners given does not matter
     codes: fc.subarray(['SV-01', 'SV-05', 'SV-16', 'SV-23'] as ServiceCode[], { minLength: 1 }),
   });
   const wanted = (['SV-01', 'SV-05', 'SV-16', 'SV-23'] as const).map((code) => ({ code, reasons: [] }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(partner, { selector: (each) => each.partnerId }), (drawn) => {
       const partners = drawn.map(({ codes, ...rest }) => candidate(rest.partnerId, { ...rest, services: giving(...codes) }));
       expect(match([...partners].reverse(), { services: wanted }).asked).toEqual(match(partners, { services: wanted }).asked);
@@ -241,7 +241,7 @@ test('matching is deterministic: the order of the partners given does not matter
   );
 });
 
-test('the best set matches brute force in 1,000 cases: fewest partners, then lowest rank sum, then longest idle', () => {
+test('the best set matches brute force in 1,000 cases: fewest partners, then lowest rank sum, then longest idle', async () => {
   const bruteForce = (choices: readonly Choice[], wanted: number): readonly Choice[] => {
     let best: readonly Choice[] = [];
     for (let chosen = 1; chosen < 2 ** choices.length; chosen += 1) {
@@ -253,7 +253,7 @@ test('the best set matches brute force in 1,000 cases: fewest partners, then low
   };
   const ranks = (set: readonly Choice[]): number[] => set.map((choice) => choice.rank).sort((a, b) => a - b);
   const drawn = fc.array(fc.tuple(fc.nat(127), fc.constantFrom('', '2026-05-01', '2027-01-01')), { minLength: 1, maxLength: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(drawn, fc.integer({ min: 1, max: 127 }), (each, wanted) => {
       const choices = each.map(([covers, lastTakenAt], rank) => ({ covers, rank, lastTakenAt }));
       expect(ranks(bestSet(choices, wanted))).toEqual(ranks(bruteForce(choices, wanted)));

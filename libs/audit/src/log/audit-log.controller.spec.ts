@@ -62,7 +62,7 @@ describe('the audit log over HTTP', () => {
 
   test('refuses to start unless the key that signed the log is in the key file or is declared lost', async () => {
     const [wrong, rotated] = [`${testAuditKeyFile()}.wrong`, `${testAuditKeyFile()}.rotated`];
-    const pem = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    const pem = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
     writeFileSync(wrong, pem);
     writeFileSync(rotated, pem + readFileSync(testAuditKeyFile(), 'utf8'));
     const id = ground.keys.verifiers[0].keyId.toString('hex');

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EMPTY_ROOT, leafHash, nodeHash, rootOfRow } from './hash.js';
 import { consistencyRanges, includes, inclusionRanges, isConsistent } from './proof.js';
 import { bundlePath, hashesAt, parseTilePath, tilePath, tilesOf } from './tile.js';
@@ -138,7 +138,7 @@ describe('RFC 6962', () => {
     const read = readerOf(entries);
     const root = mth(entries);
     await fc.assert(
-      fc.asyncProperty(fc.nat(299), fc.nat(), fc.integer({ min: 1, max: 255 }), async (index, at, mask) => {
+      fc.property(fc.nat(299), fc.nat(), fc.integer({ min: 1, max: 255 }), async (index, at, mask) => {
         const path = (await inclusionProof(index, 300, read)).map((hash) => Buffer.from(hash));
         const bytes = path[at % path.length] as Buffer;
         bytes[at % 32] = (bytes[at % 32] as number) ^ mask;

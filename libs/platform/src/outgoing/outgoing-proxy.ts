@@ -69,7 +69,8 @@ export function proxyingAgent(
       },
     });
   };
-  return new undici.EnvHttpProxyAgent({ ...options, ...settings, clientFactory });
+  // Plain HTTP is tunnelled too, or it would bypass `targetOf`. The callers' limits on headers and connections are those of HTTP/1.1.
+  return new undici.EnvHttpProxyAgent({ ...options, ...settings, clientFactory, proxyTunnel: true, allowH2: false });
 }
 
 /** Makes `fetch` and undici's `request` follow the proxy settings in this process. */

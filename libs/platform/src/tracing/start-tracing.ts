@@ -1,7 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import { ROOT_CONTEXT, SpanKind, SpanStatusCode, trace as traceApi } from '@opentelemetry/api';
-import type { SpanExporter } from '@opentelemetry/sdk-trace-node';
+import type { SpanExporter } from '@opentelemetry/sdk-trace';
 import { loadConfig } from '../config.js';
 import { VERSION } from '../version.js';
 import { setSpanRecorder } from './spans.js';
@@ -26,6 +26,11 @@ function loggingFailures(exporter: SpanExporter): SpanExporter {
   };
 }
 
+function shareKept({ OTEL_TRACES_SAMPLER: sampler, OTEL_TRACES_SAMPLER_ARG: ratio }: TracingConfig): number {
+  if (sampler.endsWith('traceidratio')) return ratio;
+  return sampler.endsWith('always_on') ? 1 : 0;
+}
+
 /**
  * Exports spans if a collector is set, and returns the function that flushes and stops the export. The SDK is loaded only then.
  * Nothing is instrumented automatically, so a span holds only what `recordSpan` is given.
@@ -34,17 +39,20 @@ export async function startTracing(service: string): Promise<() => Promise<void>
   const config = loadConfig(TracingConfig);
   const hasCollector = (config.OTEL_EXPORTER_OTLP_ENDPOINT ?? config.OTEL_EXPORTER_OTLP_TRACES_ENDPOINT) !== undefined;
   if (!hasCollector || process.env['OTEL_SDK_DISABLED']?.toLowerCase() === 'true') return () => Promise.resolve();
-  const { detectResources, envDetector, resourceFromAttributes } = await import('@opentelemetry/resources');
-  const { BatchSpanProcessor, NodeTracerProvider } = await import('@opentelemetry/sdk-trace-node');
+  const { detectResources, resourceAttributesEnvDetector, resourceFromAttributes } = await import('@opentelemetry/resources');
+  const { BatchSpanProcessor, ParentBasedSampler, TraceIdRatioBasedSampler, TracerProvider } = await import('@opentelemetry/sdk-trace');
   const { OTLPTraceExporter } = await import('@opentelemetry/exporter-trace-otlp-http');
 
   const identity = { 'service.namespace': 'return-safeguard', 'service.name': service, 'service.version': VERSION };
   // A span's ids are already in headers and log lines when it ends, so the SDK must not choose new ones.
   let ids = { traceId: '', spanId: '' };
-  const provider = new NodeTracerProvider({
-    resource: detectResources({ detectors: [envDetector] }).merge(resourceFromAttributes(identity)),
+  const root = new TraceIdRatioBasedSampler(shareKept(config));
+  const exporter = loggingFailures(new OTLPTraceExporter());
+  const provider = new TracerProvider({
+    sampler: config.OTEL_TRACES_SAMPLER.startsWith('parentbased_') ? new ParentBasedSampler({ root }) : root,
+    resource: detectResources({ detectors: [resourceAttributesEnvDetector] }).merge(resourceFromAttributes(identity)),
     idGenerator: { generateTraceId: () => ids.traceId, generateSpanId: () => ids.spanId },
-    spanProcessors: [new BatchSpanProcessor(loggingFailures(new OTLPTraceExporter()))],
+    spanProcessors: [new BatchSpanProcessor({ exporter, scheduledDelayMillis: config.OTEL_BSP_SCHEDULE_DELAY })],
   });
   const tracer = provider.getTracer('return-safeguard', VERSION);
 

@@ -13,7 +13,7 @@ import {
   ValidateIf,
   ValidateNested,
 } from 'class-validator';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { conforms } from './conforms.js';
 import { FieldProblems } from '../problem/problem.js';
 import { ProblemValidationPipe } from '../problem/validation.js';
@@ -66,9 +66,9 @@ const body = fc.record(
   { requiredKeys: ['title'] },
 );
 
-test('accepts only what class-validator accepts', () => {
+test('accepts only what class-validator accepts', async () => {
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(body, (value) => {
       const instance = plainToInstance(Body, value);
       if (!conforms(Body, instance)) return;

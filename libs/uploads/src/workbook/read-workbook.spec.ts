@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { publishersFile } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { strToU8, zipSync } from 'fflate';
 import readByLibrary from 'read-excel-file/node';
 import writeXlsx from 'write-excel-file/node';
@@ -69,7 +69,7 @@ describe('reads as read-excel-file does', () => {
     );
     const rows = fc.array(fc.array(cell, { minLength: 1 }), { minLength: 1 });
     const isTheSame = async (data: unknown): Promise<void> => expectAsLibrary(await writeXlsx(data as never[][]).toBuffer());
-    await fc.assert(fc.asyncProperty(rows, isTheSame), { numRuns: 25 });
+    await fc.assert(fc.property(rows, isTheSame), { numRuns: 25 });
   });
 
   const files = [

@@ -25756,7 +25756,6 @@ export interface components {
             /** @description Values that would lower a level were not applied. They wait in this import until a second analyst applies it */
             waitingImportId: string | null;
         };
-        ApprovalCountQuestion: Record<string, never>;
         ApprovalView: {
             revision: number;
             /** Format: date-time */
@@ -26555,7 +26554,6 @@ export interface components {
             size: number;
             note: string;
         };
-        CitationQuestion: Record<string, never>;
         CitationView: {
             /** @enum {string} */
             kind: "passage" | "entry";
@@ -28038,7 +28036,6 @@ export interface components {
             persons?: string[];
             document?: string;
         };
-        EvidenceLetterQuestion: Record<string, never>;
         EvidenceRecordView: {
             /** Format: uuid */
             evidenceId: string;
@@ -28257,7 +28254,6 @@ export interface components {
             recordedOn: string;
             mayRetract: boolean;
         };
-        FindingsQuestion: Record<string, never>;
         FirstSignatureView: {
             signedBy: string | null;
             /** Format: date-time */
@@ -29298,7 +29294,6 @@ export interface components {
             year: number;
             items: components["schemas"]["LessonView"][];
         };
-        LetterQuestion: Record<string, never>;
         LetterRemediesView: {
             appeal: string;
             suspension: string | null;
@@ -30681,7 +30676,6 @@ export interface components {
             items: components["schemas"]["PartnerViewDto"][];
             nextCursor?: string;
         };
-        PartnerNameQuestion: Record<string, never>;
         PartnerToCallView: {
             /** Format: uuid */
             partnerId: string;
@@ -33015,7 +33009,6 @@ export interface components {
             };
             draftVersion?: string;
         };
-        ReviewBasisQuestion: Record<string, never>;
         ReviewListView: {
             items: components["schemas"]["ReviewOfCaseView"][];
         };
@@ -33067,7 +33060,6 @@ export interface components {
             met: components["schemas"]["DecisionView"] | null;
             sources: components["schemas"]["SourceView"][];
         };
-        ReviewsQuestion: Record<string, never>;
         RiskFactorView: {
             /** @example RF-01 */
             code: string;
@@ -33094,8 +33086,6 @@ export interface components {
             };
             topics: ("traffickers" | "re-trafficking" | "debt" | "family" | "protection" | "shelters" | "relocation" | "prosecution" | "children" | "health")[];
         };
-        RiskReviewReasonsQuestion: Record<string, never>;
-        RiskReviewStandingQuestion: Record<string, never>;
         RiskReviewView: {
             /** @example IT */
             state?: string;
@@ -33276,7 +33266,6 @@ export interface components {
             risks: string[];
             plan: components["schemas"]["WrittenPlanView"] | null;
         };
-        SamePersonQuestion: Record<string, never>;
         SampleMonthView: {
             /** @example 2026-11-01 */
             month: string;
@@ -33888,7 +33877,6 @@ export interface components {
             /** @enum {string|null} */
             arrivalTime?: "asked" | "awaiting-call-back" | "accepted" | "refused" | null;
         };
-        SupportStandingQuestion: Record<string, never>;
         SuspensionAnswer: {
             /** Format: uuid */
             suspensionId: string;

@@ -1,7 +1,7 @@
 import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES, FACTS, PENDING_VALUES } from '@safeguard/contracts';
 import type { EvidenceRecord, FactName, Facts, Tri } from '@safeguard/contracts';
 import { sampleSize } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { applyFlagDependencies } from '../../country/profile.js';
 import type { DestinationReading } from '../../country/profile.js';
 import { evaluateReview } from '../../review/evaluate-review.js';
@@ -134,8 +134,8 @@ function preservesFacts({ review }: ReviewedCase, step: Step): boolean {
 
 test(
   'every option closes its safeguard for any helpful answer, is minimal, and changes no established fact',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(cases, (given) => {
         const of = reviewed(given);
         for (const { code, ways: returnOptions } of runToCompletion(findReturnOptions(of)).safeguards) {
@@ -157,8 +157,8 @@ test(
 
 test(
   'every set closes all curable safeguards, opens none, and is minimal',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(cases, (given) => {
         const of = reviewed(given);
         const { sets, safeguards, ...found } = runToCompletion(findReturnOptions(of));
@@ -184,8 +184,8 @@ test(
 
 test(
   'an adverse safeguard has no option, and one with an option is not adverse',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(cases, (given) => {
         const of = reviewed(given);
         const { safeguards } = evaluateReview(of.review, of.destination, rulebook, TODAY);
@@ -205,8 +205,8 @@ test(
 
 test(
   'a decisive answer concerns an unknown fact and, with its evidence, closes the safeguards that it lists',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(cases, (given) => {
         const of = reviewed(given);
         const before = outstandingCodes(of, []);

@@ -1,7 +1,7 @@
 import { EVIDENCE_KIND_CODES, FACTS, SERVICE_CODES } from '@safeguard/contracts';
 import type { FactName, Facts, Tri } from '@safeguard/contracts';
 import { sampleSize } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { environmentOf } from '../../rulebook/compile-rulebook.js';
 import { destinationFacts } from '../../review/destination-facts.js';
 import { individualLevel } from '../../review/individual-level.js';
@@ -88,8 +88,8 @@ const tied = (names: readonly string[]): string[] =>
 
 test(
   'answering unknowns, adding valid evidence and confirming services never opens a safeguard that does not follow from the level',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(
         complete,
         hidden,
@@ -119,9 +119,9 @@ test(
 
 test(
   'an unknown flag of the destination is never milder than either answer',
-  () => {
+  async () => {
     const flag = fc.constantFrom('crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended');
-    fc.assert(
+    await fc.assert(
       fc.property(complete, hidden, kinds, destination, flag, (facts, names, had, at, name) => {
         const input = { facts: without(facts, tied(names)), evidence: had, confirmed: SERVICE_CODES };
         const known = open({ ...input, destination: at });
@@ -152,13 +152,13 @@ const FAMILY = [
 
 test(
   'an added favourable record never opens a safeguard, and an added adverse one never closes one, whatever their dates and persons',
-  () => {
+  async () => {
     const anyOutcome = fc.constantFrom('favourable' as const, 'adverse' as const);
     const file = fc.array(record(anyOutcome), { minLength: 0, maxLength: 12 });
     const travelWindow = fc.constantFrom(null, { earliest: day(5), latest: day(8) }, { earliest: day(20), latest: day(35) });
     const persons = fc.constantFrom([], FAMILY);
     const more = record(anyOutcome);
-    fc.assert(
+    await fc.assert(
       fc.property(
         complete,
         hidden,
@@ -240,10 +240,10 @@ test('levels: an extra factor never lowers the level, and no known destination i
 
 test(
   'levels: one unknown answered by a danger, or a worse destination, never lowers a level; filling an unknown destination never raises it',
-  () => {
+  async () => {
     const ORDER = ['standard', 'elevated', 'high', 'critical'];
     const WORSE = ['low', 'moderate', 'high', 'extreme'] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(complete, hidden, kinds, destination, fc.constantFrom(...READ), (facts, names, had, at, danger) => {
         const input = { facts: without(facts, tied(names)), evidence: had, confirmed: SERVICE_CODES };
         const level = (given: ExampleInput): number => ORDER.indexOf(evaluateExample(given, rulebook, needOf).overallLevel);
@@ -271,9 +271,9 @@ test(
 
 test(
   'an absolute bar is not closed by anything that was merely stated',
-  () => {
+  async () => {
     const bars = rulebook.safeguards.filter(({ effect }) => effect === 'absolute-bar').map(({ code }) => code);
-    fc.assert(
+    await fc.assert(
       fc.property(complete, kinds, destination, (facts, had, at) => {
         const input = { facts, confirmed: SERVICE_CODES, destination: at, asOf: '2026-01-15' };
         const stated = had.map((kind) => ({ kind, basis: 'stated' as const }));
@@ -290,8 +290,8 @@ test(
 
 test(
   'every safeguard has exactly one result, and every open one has a standing',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(complete, hidden, kinds, destination, (facts, names, had, at) => {
         const result = evaluateExample(
           { facts: without(facts, tied(names)), evidence: had, confirmed: [], destination: at },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { levelOfValue } from '../../country/dimension-level.js';
 import { readProfile, UNKNOWN_DESTINATION } from '../../country/profile.js';
 import { loweredLevels } from '../indicator/lowered-levels.js';
@@ -42,7 +42,7 @@ test('an added indicator does not hide that a file lowers another indicator’s 
   expect(lowered).toMatchObject([{ dimension: 'D2', to: 'low' }]);
 });
 
-test('an added indicator never lowers a level, fills an unknown dimension or sets a flag', () => {
+test('an added indicator never lowers a level, fills an unknown dimension or sets a flag', async () => {
   const referenceEnd = fc.constantFrom('2026-12-01', '2020-12-31');
   const ofRulebook = rules.dimensions
     .flatMap(({ indicators }) => indicators)
@@ -62,7 +62,7 @@ test('an added indicator never lowers a level, fills an unknown dimension or set
       null,
     );
   let raised = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.constant([]), fc.tuple(...ofRulebook)), fc.array(added, { minLength: 1, maxLength: 3 }), (values, more) => {
       const core = values.filter((value) => value !== null);
       const [before, after] = [read(core), read([...core, ...more])];

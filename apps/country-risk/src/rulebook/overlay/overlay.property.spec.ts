@@ -1,7 +1,7 @@
 import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES, FACTS, INDIVIDUAL_LEVELS, OVERALL_LEVELS } from '@safeguard/contracts';
 import type { FactName, Facts, Tri } from '@safeguard/contracts';
 import { RuleError } from '@safeguard/rules';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DestinationReading } from '../../country/profile.js';
 import { evaluateReview } from '../../review/evaluate-review.js';
 import type { Review } from '../../review/evaluate-review.js';
@@ -153,10 +153,10 @@ function milder(before: Review, after: Review): string[] {
 
 test(
   'no accepted overlay closes a safeguard that is open under the core, weakens an effect or lowers a level',
-  () => {
+  async () => {
     let accepted = 0;
     let refused = 0;
-    for (const written of fc.sample(overlay, { numRuns: OVERLAYS })) {
+    for (const written of await fc.sample(overlay, { numRuns: OVERLAYS })) {
       let rulebook;
       try {
         rulebook = compileRulebook({ ...core, overlays: { XX: written } });
@@ -166,7 +166,7 @@ test(
         continue;
       }
       accepted += 1;
-      fc.assert(
+      await fc.assert(
         fc.property(cases, ({ review, at }) => {
           const before = evaluateReview(review, at, rulebook, TODAY);
           const after = evaluateReview({ ...review, state: 'XX' }, at, rulebook, TODAY);

@@ -1,5 +1,5 @@
 import { addWorkingDays, DAY_MS, dayOf } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
 import { testNow } from '@safeguard/testing';
@@ -406,7 +406,7 @@ test(
   async () => {
     const reached = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(path, async ({ high, steps }) => {
+      fc.property(path, async ({ high, steps }) => {
         const life = await begin(high);
         for (const each of steps) {
           await life.take(each);

@@ -3,7 +3,7 @@ import { SAFEGUARD_CODES } from '@safeguard/contracts';
 import type { Residual, ServiceCode } from '@safeguard/contracts';
 import { testNow } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type pg from 'pg';
 import { DataSource } from 'typeorm';
 import { intakeDatabase } from '../../../test/database.js';
@@ -204,7 +204,7 @@ test(
     // millisecond.
     const at = testNow(WITHIN_MS);
     await fc.assert(
-      fc.asyncProperty(world, async (w) => {
+      fc.property(world, async (w) => {
         const returnId = await write(w);
         const [snapshot] = await source.transaction((tx) => loadCaseSnapshots(tx, [returnId]));
         const mine = codesOf(clearance(snapshot!, at).obstacles);

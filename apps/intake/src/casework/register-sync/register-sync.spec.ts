@@ -5,7 +5,7 @@ import { declareTopology } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { workbookOf } from '@safeguard/testing';
 import { XLSX_TYPE } from '@safeguard/uploads';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import readXlsx from 'read-excel-file/node';
 import { Probe } from '../../../../../libs/messaging/test/harness.js';
 import { as, baseline, http, intake, patch, registered, rows, setUpReturns, viewOf } from '../../../test/returns-setup.js';
@@ -496,7 +496,7 @@ describe('a court order in an update', () => {
       repeats: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(changes, async ({ ordered, columns, renamed, shift, spelling, lines, repeats }) => {
+      fc.property(changes, async ({ ordered, columns, renamed, shift, spelling, lines, repeats }) => {
         await registerAll();
         const numbered = PEOPLE.map((cells, at) => [
           spelling(`00${4_101 + (shift < 3 ? (at + shift) % 3 : at + shift)}`),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { PLAN_ENDINGS } from '@safeguard/contracts';
 import { fundedBy } from './counted-plan.js';
 import type { CountedPayment, CountedPlan, Funder } from './counted-plan.js';
@@ -70,13 +70,13 @@ describe('the donor version', () => {
     ]);
   });
 
-  test('publishes no amount that covers fewer than five cases, and none can be derived by subtraction', () => {
+  test('publishes no amount that covers fewer than five cases, and none can be derived by subtraction', async () => {
     const payment = fc.record({ funder: fc.constantFrom(ALDER, BIRCH), service: fc.constantFrom('SV-01', 'SV-01', 'SV-02', 'SV-03') });
     const one = fc.record({
       payments: fc.uniqueArray(payment, { maxLength: 3, selector: ({ funder }) => funder }),
       as: fc.constantFrom(...PLAN_ENDINGS),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one, { maxLength: 30, size: 'max' }), (drawn) => {
         // Each case pays its own power of two, so an amount's binary digits show which cases it includes.
         const all = drawn.map(({ payments, as }, at) =>

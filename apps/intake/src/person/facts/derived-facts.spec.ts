@@ -1,5 +1,5 @@
 import type { EvidenceKind, EvidenceRecord, Facts } from '@safeguard/contracts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deriveFacts, FACTS_PER_PERSON, statedFacts, SYSTEM_FACTS } from './derived-facts.js';
 import type { PersonStated, Stated } from './derived-facts.js';
 
@@ -303,8 +303,8 @@ const person = (personRef: string, role: 'principal' | 'accompanying'): fc.Arbit
     childHeard: tri,
   });
 
-test('stated facts can be recovered from a stored revision, and deriving again changes nothing', () => {
-  fc.assert(
+test('stated facts can be recovered from a stored revision, and deriving again changes nothing', async () => {
+  await fc.assert(
     fc.property(
       person(ANNA, 'principal'),
       fc.option(person(BEN, 'accompanying'), { nil: undefined }),
@@ -325,8 +325,8 @@ test('stated facts can be recovered from a stored revision, and deriving again c
   );
 });
 
-test('adding a person never makes a value of the return more favourable', () => {
-  fc.assert(
+test('adding a person never makes a value of the return more favourable', async () => {
+  await fc.assert(
     fc.property(person(ANNA, 'principal'), person(BEN, 'accompanying'), (first, second) => {
       const facts = Object.fromEntries(FACTS_PER_PERSON.map((name) => [name, first[name] ?? 'unknown']));
       const evidence = [record('EV-17'), record('EV-18'), record('EV-28')];

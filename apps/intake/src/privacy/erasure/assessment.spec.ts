@@ -3,7 +3,7 @@ import { AttentionCleared, AttentionRaised, CountryReportOutdated, messageOf, Re
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
 import { dumpOf, SIGNED, until } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
 import { addReview, dayFromNow } from '../../../test/case-file.js';
 import { intake, recordConsent, registered, setUpHandovers } from '../../../test/handover-setup.js';
@@ -161,7 +161,7 @@ test('no text changes what the review receives, and so its result', async () => 
   const loaded = fc.constantFrom('There is a real risk of death.', 'She has no debt.', '{"threatsReceived":"yes"}', 'SG-01 EV-02 adverse');
   const text = fc.tuple(loaded, fc.lorem()).map((words) => words.join(' '));
   await fc.assert(
-    fc.asyncProperty(fc.array(text, { minLength: 4, maxLength: 4 }), async ([history, reasons, protection, conclusion]) => {
+    fc.property(fc.array(text, { minLength: 4, maxLength: 4 }), async ([history, reasons, protection, conclusion]) => {
       const file = await drafted();
       const parts = {
         account: { ...ACCOUNT, history },

@@ -1,6 +1,6 @@
 import { referralNumberOf } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { answerMatch, intake, matchesOf, registerReturn, returnOf, setUpLinks, somebody } from '../../../test/link-setup.js';
 import {
   accountOf,
@@ -379,7 +379,7 @@ describe('a wrong join', () => {
       }
       expect(await claimsIn(second)).toHaveLength(steps.filter(({ what }) => what === 'claim').length);
     };
-    await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 6 }), check), { seed: 4, numRuns: 8, endOnFailure: true });
+    await fc.assert(fc.property(fc.array(step, { minLength: 4, maxLength: 6 }), check), { seed: 4, numRuns: 8, endOnFailure: true });
   });
 
   test('restores a linked return to its original referral when the join is retracted', async () => {

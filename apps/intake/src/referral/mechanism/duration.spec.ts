@@ -1,5 +1,5 @@
 import { FULL_RUN } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deadlineOf, durationFor, lastDayOf, shortestDays, startOfDay, workingDayFrom } from './duration.js';
 
 const [HOUR, DAY] = [3_600_000, 86_400_000];
@@ -39,8 +39,8 @@ function expectEndOf(day: string, deadline: Date, timeZone: string): void {
   expect([dayAt(deadline, timeZone), dayAt(deadline.getTime() + 1, timeZone)]).toEqual([day, plus(day, 1)]);
 }
 
-test('hours are elapsed time, regardless of clock changes', () => {
-  fc.assert(
+test('hours are elapsed time, regardless of clock changes', async () => {
+  await fc.assert(
     fc.property(instant, zone, fc.integer({ min: 1, max: 999 }), (start, timeZone, hours) => {
       expect(deadlineOf(start, `${hours}h`, plain(timeZone)).getTime() - start.getTime()).toBe(hours * HOUR);
     }),
@@ -48,8 +48,8 @@ test('hours are elapsed time, regardless of clock changes', () => {
   );
 });
 
-test('a period in days excludes the first day and includes the whole last day, even on weekends and holidays', () => {
-  fc.assert(
+test('a period in days excludes the first day and includes the whole last day, even on weekends and holidays', async () => {
+  await fc.assert(
     fc.property(instant, zone, fc.integer({ min: 1, max: 400 }), (start, timeZone, days) => {
       const last = plus(dayAt(start, timeZone), days);
       expectEndOf(last, deadlineOf(start, `${days}d`, { ...plain(timeZone), holidays: [last] }), timeZone);
@@ -58,8 +58,8 @@ test('a period in days excludes the first day and includes the whole last day, e
   );
 });
 
-test('months and years end on the same day of the month, or on the last day of a shorter month', () => {
-  fc.assert(
+test('months and years end on the same day of the month, or on the last day of a shorter month', async () => {
+  await fc.assert(
     fc.property(instant, zone, fc.integer({ min: 1, max: 13 }), fc.constantFrom('m', 'y'), (start, timeZone, count, unit) => {
       const first = dayAt(start, timeZone);
       const [year = 0, month = 0, day = 0] = first.split('-').map(Number);
@@ -72,8 +72,8 @@ test('months and years end on the same day of the month, or on the last day of a
   );
 });
 
-test('working days skip the keeper’s weekend and holidays and keep the local time', () => {
-  fc.assert(
+test('working days skip the keeper’s weekend and holidays and keep the local time', async () => {
+  await fc.assert(
     fc.property(instant, zone, fc.integer({ min: 1, max: 15 }), weekend, holidayOffsets, (start, timeZone, count, off, offsets) => {
       const first = dayAt(start, timeZone);
       const holidays = offsets.map((offset) => plus(first, offset));
@@ -90,8 +90,8 @@ test('working days skip the keeper’s weekend and holidays and keep the local t
   );
 });
 
-test('a window that would end on a day off runs through the next working day', () => {
-  fc.assert(
+test('a window that would end on a day off runs through the next working day', async () => {
+  await fc.assert(
     fc.property(instant, weekend, holidayOffsets, (start, off, offsets) => {
       const day = dayAt(start, 'UTC');
       const holidays = offsets.map((offset) => plus(day, offset));

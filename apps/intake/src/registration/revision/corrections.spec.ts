@@ -1,5 +1,5 @@
 import { baselineEvidence, baselineFacts, baselineWindow, FULL_RUN } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   as,
   baseline,
@@ -143,7 +143,7 @@ describe('the order of first entry', () => {
     expect(expected.evidence).toHaveLength(baselineEvidence(today()).length);
     const orders = fc.shuffledSubarray(parts, { minLength: parts.length });
     await fc.assert(
-      fc.asyncProperty(orders, async (order) => {
+      fc.property(orders, async (order) => {
         const saves = Array.from({ length: Math.ceil(order.length / 10) }, (_, index) => order.slice(index * 10, index * 10 + 10));
         expect(await resultOf(saves)).toEqual(expected);
       }),

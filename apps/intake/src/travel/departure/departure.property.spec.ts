@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DataSource } from 'typeorm';
 import { intakeDatabase } from '../../../test/database.js';
 import { addPerson, approve, actAs, Connections, givenCase, OLGA, SARA } from '../../../test/case-file.js';
@@ -109,7 +109,7 @@ const SHARED_CODES = /G-1[1-4]|not-identified|way-not-reviewed|not-the-journey-p
 test('the service and the database clear the same departures', async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(world, async (w) => {
+    fc.property(world, async (w) => {
       const { file, approvalId } = await write(w);
       const [departedAt, now] = [hours(w.departedAt), hours(w.departedAt + w.recordedAfter)];
       await boarding(now);

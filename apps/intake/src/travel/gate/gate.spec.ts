@@ -1,6 +1,6 @@
 import { AttentionCleared, AttentionRaised, caseNumberOf } from '@safeguard/contracts';
 import { FULL_RUN, until } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import request from 'supertest';
 import { addPerson, listPersons } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
@@ -283,7 +283,7 @@ test('before departure, the gate shows go exactly when a departure would be acce
     relative: fc.constantFrom('none', 'none', 'aboard', 'left-behind'),
   });
   await fc.assert(
-    fc.asyncProperty(day, async ({ events, hours, relative }) => {
+    fc.property(day, async ({ events, hours, relative }) => {
       for (const { neighbour } of [intake.countryRisk, intake.partner]) neighbour.answer = { stands: true, reasons: [] };
       const [file] = (
         relative === 'none'

@@ -5,7 +5,7 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
 import { sampleSize } from '@safeguard/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BASELINE_SERVICES, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
 import { AnswerService } from '../../support/confirmation/answer.service.js';
 import { ConfirmationService } from '../../support/confirmation/confirmation.service.js';
@@ -111,7 +111,7 @@ const INVARIANTS: Readonly<Record<string, string>> = {
 test("no sequence of actions and delays overbooks a service or removes an approval's support without a message", async () => {
   await service.db.query('CREATE TABLE relied_on (case_ref uuid PRIMARY KEY, revision integer NOT NULL, confirmations uuid[] NOT NULL)');
   await fc.assert(
-    fc.asyncProperty(history, async (what) => {
+    fc.property(history, async (what) => {
       const world = await World.create();
       const each = Array.from({ length: CASES }, (_, index) => index);
       // Most cases start approved, so that there are approvals that can lose their support.
