@@ -283,7 +283,8 @@ describe('accounts, access and collaboration in the console', () => {
     await page.route(
       (url) => url.pathname.endsWith('/draft'),
       async (route) => {
-        await system.send('omar.officer', 'put', `/api/returns/${caseRef}/draft`, { facts });
+        const { search } = new URL(route.request().url());
+        await system.send('omar.officer', 'put', `/api/returns/${caseRef}/draft${search}`, { facts });
         await route.continue();
       },
       { times: 1 },

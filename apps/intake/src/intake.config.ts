@@ -31,6 +31,8 @@ export class IntakeConfig extends EvidenceFileConfig {
   @IsOptional() @IsString() @Length(1, 1024) readonly INTAKE_TRANSIT_TOKEN_FILE?: string;
   /** Whether an approval that rests on unverified third-party evidence needs a senior officer's second signature. */
   @IsIn(['true', 'false']) readonly INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: string = 'false';
+  /** Set to the same value as in the gateway. Requests for evidence take the authority's name from this setting. */
+  @IsOptional() @IsString() @Length(2, 100_000) readonly GATEWAY_ORGANISATION_NAMES?: string;
   /** How to reach the independent monitor, as printed in decision letters: name, telephone, e-mail address. */
   @IsOptional() @IsString() @Length(3, 500) readonly INTAKE_MONITOR_CONTACT?: string;
   /** YAML file with helplines, and each authority's duty number and complaints body. Without it, no card is issued. */

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { organisationNames } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { Transactions, transactionsToken } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
@@ -19,6 +20,7 @@ import { ReferralDocumentController } from './evidence-file/referral-document.co
 import { ReferralDocuments } from './evidence-file/referral-document.service.js';
 import { VirusScanner } from './evidence-file/virus-scanner.client.js';
 import { AskedPartnerService } from './evidence-request/asked-partner.service.js';
+import { AuthorityNames } from './evidence-request/authority-names.js';
 import { EvidenceLetterConsumer } from './evidence-request/evidence-letter.consumer.js';
 import { EvidenceLetterService } from './evidence-request/evidence-letter.service.js';
 import { EvidenceLinkController } from './evidence-request/evidence-link.controller.js';
@@ -48,6 +50,11 @@ import { WrittenEvidenceService } from './written-evidence/written-evidence.serv
     SafetyPlanService,
     SeniorReviewService,
     AskedPartnerService,
+    {
+      provide: AuthorityNames,
+      inject: [IntakeConfig],
+      useFactory: (config: IntakeConfig) => new AuthorityNames(organisationNames(config.GATEWAY_ORGANISATION_NAMES)),
+    },
     CaseVaults,
     EvidenceFileService,
     EvidenceLetterService,

@@ -13,12 +13,13 @@ const isolated = (text: string): string => `\u2068${text}\u2069`;
  */
 export function letterText(
   language: Language,
-  { askingAuthority, caseRef, linkExpiresAt }: Pick<EvidenceRequest, 'askingAuthority' | 'caseRef' | 'linkExpiresAt'>,
+  authorityName: string,
+  { caseRef, linkExpiresAt }: Pick<EvidenceRequest, 'caseRef' | 'linkExpiresAt'>,
   path: string,
 ): { readonly subject: string; readonly text: string; readonly html: string } {
   const texts = REQUEST_TEXTS[language];
   const plain = directionOf(language) === 'rtl' ? isolated : (text: string): string => text;
-  const asks = fillPlaceholders(texts.letter, { authority: plain(askingAuthority) });
+  const asks = fillPlaceholders(texts.letter, { authority: plain(authorityName) });
   const until = fillPlaceholders(texts.until, { date: plain(dayOf(linkExpiresAt)) });
   const subject = `[safeguard] ${texts.title} (${caseRef.slice(0, 8)})`;
   const link = `{application}${path}?language=${language}`;

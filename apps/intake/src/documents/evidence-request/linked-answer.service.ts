@@ -22,6 +22,7 @@ import { linkedTask } from './linked-task.js';
 import { readLinkedForm } from './read-linked-form.js';
 import type { LinkedAnswer } from './read-linked-form.js';
 import { AskedPartnerService } from './asked-partner.service.js';
+import { AuthorityNames } from './authority-names.js';
 import {
   currentSituation,
   findRequest,
@@ -78,6 +79,7 @@ export class LinkedAnswerService {
     private readonly files: EvidenceFileService,
     private readonly links: SignedLinks,
     private readonly partner: AskedPartnerService,
+    private readonly authorityNames: AuthorityNames,
     private readonly clock: Clock,
   ) {}
 
@@ -157,7 +159,11 @@ export class LinkedAnswerService {
       const persons = await this.namesOf(sealed);
       const isWithheld = (await blockerToAsking(tx, request, persons)) !== null;
       if (isWithheld && (await blockerToAdverseAnswer(tx, request, persons)) !== null) throw new LinkUnusable('revoked');
-      const by = { authority: request.askingAuthority, isAdverseOnly: isWithheld || wasTransferred(request), isWithheld };
+      const by = {
+        authority: this.authorityNames.of(request.askingAuthority),
+        isAdverseOnly: isWithheld || wasTransferred(request),
+        isWithheld,
+      };
       const situation = await currentSituation(tx, request.returnId);
       const task = by.isAdverseOnly ? undefined : taskOf(sealed, kinds, situation);
       const asked = {
