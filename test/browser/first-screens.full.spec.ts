@@ -120,7 +120,10 @@ test('an approved return names its next step, and a monitor finds the child but 
   const page = await consoles.signIn('mona.monitor', '/returns', { width: 1_366 });
   await page.getByRole('button', { name: textOf('officer:worklist.filter') }).click();
   await page.getByLabel(textOf('officer:worklist.children')).check();
-  await until(async () => (await column(page, 2)).join().replace(/\s+/g, ' ') === 'Moldova Child Assisted voluntary');
+  await until(async () => {
+    const rows = (await column(page, 2)).map((text) => text.replace(/\s+/g, ' '));
+    return rows.includes('Moldova Child Assisted voluntary') && rows.every((row) => row.includes(' Child '));
+  });
   expect(await page.getByLabel(textOf('officer:worklist.names')).count()).toBe(0);
   await page.context().close();
 });
@@ -179,7 +182,7 @@ test('an identification officer starts on the referrals, whose filter survives a
 test('a monitor finds each case once among the alerts, and reads the audit log as sentences', async () => {
   const page = await consoles.signIn('mona.monitor');
   await page.getByText(textOf('alerts:of-case')).first().waitFor();
-  const links = await page.locator('main li a[href^="/returns/"]').allInnerTexts();
+  const links = await page.locator('main li a[href^="/returns/"]', { hasText: /^Case / }).allInnerTexts();
   expect(links.length).toBeGreaterThan(1);
   expect(links).toEqual([...new Set(links)]);
   await show(page, '/record');

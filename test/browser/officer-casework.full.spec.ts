@@ -195,8 +195,12 @@ describe('an officer’s casework', () => {
       await show(page, `/returns/${caseRef}/check`);
       const typed = 'Nobody has shown that she can travel.';
       await page.getByLabel('Reasons').fill(typed);
-      // Submitting without a choice moves the focus to the question.
+      // Submitting without a choice lists the question, and its link moves the focus there.
       await page.getByRole('button', { name: 'Record the decision' }).click();
+      await page
+        .locator('.error-summary:focus')
+        .getByRole('link', { name: /^Your decision/ })
+        .click();
       await page.getByRole('radiogroup', { name: 'Your decision' }).locator('input:focus').waitFor();
       await page.getByLabel('Refuse the return').check();
       const change = { facts: { detained: 'yes', threatsReceived: 'yes' } };
@@ -269,7 +273,7 @@ describe('an officer’s casework', () => {
       // The preview shows how each column was read, with names instead of codes.
       const first = page.getByRole('region', { name: textOf('imports:first') });
       for (const read of ['Name: Ada', 'File number: F-1', 'Destination: Albania']) await first.getByText(read).first().waitFor();
-      await page.getByRole('cell', { name: 'destinationCountry' }).waitFor();
+      await page.getByRole('cell', { name: 'Destination', exact: true }).waitFor();
       await page.getByRole('cell', { name: textOf('imports:rule.country') }).waitFor();
       expect(await accessibilityViolations(page)).toEqual([]);
       const downloading = page.waitForEvent('download');

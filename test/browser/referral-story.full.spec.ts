@@ -57,11 +57,14 @@ async function anNgoRefers(): Promise<void> {
   await ida.click(ida.page.getByRole('link', { name: `Referral ${number}` }).first());
   await ida.page.waitForURL(/\/referrals\/./);
   story.referral = new URL(ida.page.url()).pathname;
-  for (const user of ['konrad.counsellor', 'rita.representative'])
+  for (const user of ['konrad.counsellor', 'rita.representative'] as const) {
+    // An account has a name only after its first sign-in.
+    await as(user, '/');
     await record(ida, 'referral:access.account', async (form) => {
       await ida.select('referral:role', user.split('.')[1] ?? '', form);
       await ida.type('referral:access.id', `${consoles.system.signInIssuer}|${user}`, form);
     });
+  }
   await check(ida, 'overview');
 }
 

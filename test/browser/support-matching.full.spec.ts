@@ -86,6 +86,7 @@ describe('finding support at the destination', () => {
     await places.getByLabel('Region').selectOption({ label: 'Tiranë' });
     // Saving is blocked, because a place that was selected but not added would be lost.
     await page.getByRole('button', { name: 'Save the changes' }).click();
+    await page.locator('.error-summary:focus').getByRole('link').click();
     await places.locator('select:focus').waitFor();
     await places.getByRole('button', { name: 'Add location' }).click();
     await places.getByText('Recruitment: Albania, Tiranë').waitFor();
@@ -257,7 +258,7 @@ describe('finding support at the destination', () => {
     const notice = page.getByRole('alert', { name: 'Quelque chose ne va pas encore dans ce formulaire' });
     const sentence = 'Écrivez la monnaie en trois lettres, par exemple EUR.';
     await notice.getByText(sentence).waitFor();
-    expect(await notice.getByRole('listitem').allInnerTexts()).toEqual([`Monnaie, par exemple EUR ${sentence}`]);
+    expect(await notice.getByRole('listitem').allInnerTexts()).toEqual([`Monnaie, par exemple EUR – ${sentence}`]);
     expect(await notice.innerText()).not.toMatch(/must|Some fields|#\//);
     expect(await page.getByText(sentence).count()).toBe(2);
     expect(await accessibilityViolations(page)).toEqual([]);

@@ -58,7 +58,8 @@ describe('support status as partners and officers see it', () => {
     );
     await system.send('mona.monitor', 'post', `/api/returns/${caseRef}/stop`, { reasons: 'A new threat was reported.' });
     await until(async () => (await system.get('carla.coordinator', `/api/support-requests/${id}`)).body.paused === true);
-    await check('olga.officer', `/returns/${caseRef}/support`, 'support:request.paused-explained');
+    const paused = await check('olga.officer', `/returns/${caseRef}/support`, 'support:request.paused');
+    await paused.getByText('Partners that were already asked know only that the request is paused.').waitFor();
     const page = await check('carla.coordinator', `/requests/${id}`, 'answer:paused');
     expect(await page.getByRole('button', { name: textOf('partner:request.yes') }).count()).toBe(0);
     await page.locator('summary', { hasText: textOf('answer:other.decline') }).focus();

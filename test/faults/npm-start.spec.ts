@@ -253,8 +253,9 @@ describe('npm start', () => {
   });
 
   // These tests must run after the tests that count cases. To run only these: npm test -- test/faults -t 'kill -9'
-  describeCrashes(() => system);
   describe('the bundled broker', () => describeLimitedBroker(() => system));
+  // The load comes last, or the broker's tests would resend all its messages.
+  describeCrashes(() => system);
 
   let listedBeforeStop: number;
   test('Ctrl-C stops everything in order, and --reset deletes nothing without confirmation', async () => {

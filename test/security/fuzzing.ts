@@ -28,9 +28,9 @@ const WATCHED: readonly DatabaseService[] = [...SERVICES, 'gateway'];
 
 /**
  * Tables that a rejected request may write to. A handover read is audited before it is refused, and so is the refusal. Uploads enter a job
- * or a store, and are removed if rejected. The test checks what remains in each.
+ * or a store, and are removed and their keys released if rejected. The test checks what remains in each.
  */
-const WRITTEN_BY_REFUSED: readonly string[] = ['audit_entry', 'audit_pending', 'job', 'stored_file'];
+const WRITTEN_BY_REFUSED: readonly string[] = ['audit_entry', 'audit_pending', 'job', 'stored_file', 'released_key'];
 const FILES_OF_REFUSED = `
 SELECT 'job' AS what FROM job WHERE split_part(created_by, '|', 2) = ANY ($1)
 UNION ALL SELECT 'stored_file' FROM stored_file WHERE split_part(received_by, '|', 2) = ANY ($1)`;

@@ -112,6 +112,8 @@ test('the fast check agrees with the full validator, except that it also rejects
   await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(plain)), values, (field, value) => {
       const changed = JSON.parse(JSON.stringify({ ...plain, [field]: value })) as Record<string, unknown>;
+      // class-transformer drops these keys, so the full validator would not see them.
+      fc.pre(!/"(__proto__|constructor)":/.test(JSON.stringify(changed)));
       const full = plainToInstance(ReturnSubmitted, changed);
       const expected = validateSync(full, { forbidUnknownValues: true }).length === 0 && !isListForObject(changed);
       expect('data' in readMessage(ReturnSubmitted, bytes(changed))).toBe(expected);

@@ -1,5 +1,6 @@
 import { inFullRun, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
+import { dayFrom } from '../../e2e/cases.js';
 import { accessibilityViolations, show } from '../browser.js';
 import { failingWebhook } from '../examples.js';
 import { textOf } from '../interactions.js';
@@ -94,7 +95,7 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Add a partner' }).click();
     await page.getByText('The partner has not been vetted.').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-    const [today, later] = [new Date().toISOString().slice(0, 10), '2099-01-01'];
+    const [today, later] = [0, 300].map((days) => dayFrom(consoles.system, days));
     for (const [label, day] of [
       ['Vetted until', later],
       ['Registered until', later],

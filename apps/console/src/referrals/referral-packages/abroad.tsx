@@ -1,4 +1,4 @@
-import { Text } from '@mantine/core';
+import { Code, Text } from '@mantine/core';
 import { PACKAGE_PARTS } from '@safeguard/vocabulary/packages';
 import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
@@ -87,7 +87,9 @@ function SentPackage({ referral, found, sent }: Props & { readonly sent: Package
   return (
     <Card title={t('to', { name: peerName })} badge={badge}>
       <dl className="case-summary">
-        <SummaryRow name={t('number')}>{packageId}</SummaryRow>
+        <SummaryRow name={t('number')}>
+          <Code dir="ltr">{packageId}</Code>
+        </SummaryRow>
         <SummaryRow name={t('parts')}>{parts.map((part) => t(`part.${part}`)).join(comma())}</SummaryRow>
         <SummaryRow name={t('expires')}>{format.time(expiresAt)}</SummaryRow>
         {deliveries.map((each, index) => (

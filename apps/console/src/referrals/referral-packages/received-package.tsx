@@ -1,4 +1,4 @@
-import { Anchor, Button, Group, Stack, Text } from '@mantine/core';
+import { Anchor, Button, Code, Group, Stack, Text } from '@mantine/core';
 import { referralNumberOf } from '@safeguard/vocabulary/referral';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -63,7 +63,9 @@ export function ReceivedPackage({ received }: Props) {
       badge={<StatusBadge tone={STATE_TONES[state]}>{t(`state.${state}`)}</StatusBadge>}
     >
       <dl className="case-summary">
-        <SummaryRow name={t('number')}>{packageId}</SummaryRow>
+        <SummaryRow name={t('number')}>
+          <Code dir="ltr">{packageId}</Code>
+        </SummaryRow>
         <SummaryRow name={t('received-at')}>{format.time(receivedAt)}</SummaryRow>
         {state === 'received' && <SummaryRow name={t('expires')}>{format.time(expiresAt)}</SummaryRow>}
         {referralId !== null && (
