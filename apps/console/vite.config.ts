@@ -9,13 +9,17 @@ import { menu } from './menu.plugin.js';
 
 const STYLES = /\n\s*<link rel="stylesheet"[^>]*>/g;
 
-/** Removes Mantine's table scroll container, which would pull in much of its overlay code. `WideTable` scrolls by itself. */
-const plainTables: Plugin = {
-  name: 'plain-tables',
+/** Mantine components that their parent imports, although the console never renders them. `WideTable` scrolls by itself. */
+const UNUSED_PART = /@mantine\/core\/esm\/.*\/(TableScrollContainer|AppShellResizeHandle|AppShellAside|AppShellFooter)\.mjs$/;
+
+/** Keeps those components, and the code that only they import, out of the first load. */
+const withoutUnusedParts: Plugin = {
+  name: 'without-unused-parts',
   enforce: 'pre',
-  resolveId: (source, importer) =>
-    source.endsWith('/TableScrollContainer.mjs') && importer?.endsWith('/Table/Table.mjs') === true ? '\0plain-table' : undefined,
-  load: (id) => (id === '\0plain-table' ? 'export const TableScrollContainer = undefined;' : undefined),
+  load: (id) => {
+    const name = UNUSED_PART.exec(id)?.[1];
+    return name === undefined ? undefined : `export const ${name} = undefined;`;
+  },
 };
 
 /**
@@ -71,7 +75,7 @@ export default defineConfig({
     alias: [{ find: /^moment-timezone$/, replacement: 'moment-timezone/builds/moment-timezone-with-data-10-year-range.js' }],
   },
   html: { cspNonce: 'NONCE-OF-THIS-PAGE' },
-  plugins: [albanian, catalogues, menu, componentStyles, plainTables, preloadShell, stylesLast, moduleIndex],
+  plugins: [albanian, catalogues, menu, componentStyles, withoutUnusedParts, preloadShell, stylesLast, moduleIndex],
   build: {
     outDir: '../../dist/console',
     target: 'es2022',

@@ -194,7 +194,7 @@ inFullRun(
     await letter.getByText('Harbour (demonstration) will meet you. Telephone: +1 555 0101').waitFor();
     expect(await letter.getByRole('article').innerText()).not.toContain('uncle');
 
-    const phone = await consoles.at('olga.officer', `/returns/${caseRef}`, { language: 'ar', width: 360 });
+    const phone = await consoles.at('olga.officer', `/returns/${caseRef}/decision`, { language: 'ar', width: 360 });
     await phone.getByText(textOf('journey:receiver.awaited', 'ar')).waitFor();
     await button(phone, 'journey:change', 'ar').click();
     const reason = phone.getByLabel(textOf('journey:reason', 'ar'));
