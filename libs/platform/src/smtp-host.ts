@@ -5,5 +5,7 @@ const LOOPBACK = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/i;
  * password and access links. `?requireTLS=false` in the URL overrides this.
  */
 export function smtpHost(url: string): { readonly url: string; readonly requireTLS: boolean } {
-  return { url, requireTLS: !(URL.canParse(url) && LOOPBACK.test(new URL(url).hostname)) };
+  const parsed = URL.parse(url);
+  const isExempt = parsed !== null && (LOOPBACK.test(parsed.hostname) || parsed.searchParams.get('requireTLS') === 'false');
+  return { url, requireTLS: !isExempt };
 }
