@@ -27,7 +27,8 @@ export function DecisionRecords({ caseRef }: { readonly caseRef: string }) {
     },
   });
   const problem = save.data ?? save.error;
-  if (decisions.length === 0) return null;
+  // The decision document fetches the same list, also for roles that may not download a record.
+  if (!enabled || decisions.length === 0) return null;
   return (
     <section aria-labelledby="decision-records">
       <Title order={2} id="decision-records" mb="xs">
