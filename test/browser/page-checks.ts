@@ -42,8 +42,8 @@ const RAW_ID = new RegExp(
   String.raw`(?<![\w@./-])(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|${[...ACCOUNTS, ...ORGANISATIONS].join('|')}|[A-Z]{2}-[A-Z\d]{1,3})(?![\w@-])`,
   'g',
 );
-/** The page's text, without the elements that offer an id for copying. */
-const TEXT_WITHOUT_CODE = `[...document.querySelectorAll('code, pre')].reduce((text, each) => text.replace(each.innerText, ''), document.body.innerText)`;
+/** The page's text, without the elements that offer an id for copying, or as an example of what to type. */
+const TEXT_WITHOUT_CODE = `[...document.querySelectorAll('code, pre, .mantine-InputWrapper-description')].reduce((text, each) => text.replace(each.innerText, ''), document.body.innerText)`;
 
 /** Finds UUIDs, region codes, and account or organisation ids that are shown as text. */
 async function rawIds(page: Page): Promise<string[]> {
@@ -64,7 +64,8 @@ export async function expectNoPageDefects(page: Page, what: string, how: string)
     ...(await clippedElements(page)),
     ...(await unlabelled(page)),
     ...(await page.evaluate<string[]>(FIND_MALFORMED_TEXT)),
-    ...(await rawIds(page)),
+    // With empty responses, no account has a name.
+    ...(how.startsWith('empty') ? [] : await rawIds(page)),
   ];
   const found = [...seen, ...(await accessibilityViolations(page)), ...(await injectedElements(page))];
   expect({ what, how, found }).toEqual({ what, how, found: [] });

@@ -79,6 +79,8 @@ export function accessibilityChecks(scene: () => Scene): void {
     const { system } = consoles;
     const caseRef = await caseWithHistory(system);
     await addHistoricalData(system);
+    // An account has a name once it has used intake.
+    expect((await system.get('ada.auditor', '/api/accounts/names?user=nobody')).status).toBe(200);
     const common = await examples(system, caseRef);
     await addFilledPlan(system, common['decided']!);
     return { ...common, ...(await rareExamples(system)) };
@@ -174,6 +176,11 @@ export function accessibilityChecks(scene: () => Scene): void {
         await reader.context().close();
       }
 
+      const calm = { country: 'TN', flag: 'crisisEvent', value: 'no', source: 'All was calm', from: dayFrom(consoles.system, -90) };
+      const { eventId } = (await consoles.system.send('ana.analyst', 'post', '/api/country-events', calm)).body;
+      await consoles.system.send('ana.analyst', 'post', `/api/country-events/${String(eventId)}/end`, {
+        reason: 'It was invented for this test.',
+      });
       const page = await consoles.at('ana.analyst', '/countries/TN');
       await overrideResponses(page, 'hostile');
       await page.getByText('All', { exact: true }).click();

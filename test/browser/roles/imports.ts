@@ -8,7 +8,7 @@ import type { Scene } from './support.js';
 
 export function importJourneys(scene: () => Scene): void {
   /** Uploads a register as German Excel saves it: with a title, semicolons, a total row and Windows-1252 encoding. */
-  const chooseRegister = async (page: Page): Promise<void> => {
+  const chooseRegister = async (page: Page, { isEncodingSaved = false } = {}): Promise<void> => {
     const day = dayFrom(scene().consoles.system, 40).split('-').reverse().join('.');
     const rows = [
       'Geplante Rückkehr;;;;;;;',
@@ -20,6 +20,7 @@ export function importJourneys(scene: () => Scene): void {
     await page
       .locator('input[type=file]')
       .setInputFiles({ name: 'register.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\r\n'), 'latin1') });
+    if (isEncodingSaved) return;
     await page.getByText('Select its character encoding').waitFor();
     await page.getByLabel(textOf('refusals:field.encoding')).selectOption('windows-1252');
   };
@@ -113,7 +114,7 @@ export function importJourneys(scene: () => Scene): void {
     const page = await scene().consoles.at('oskar.officer', '/imports', { language: 'ar', width: 360 });
     await page.getByLabel(textOf('imports:source', 'ar')).fill('south');
     await page.getByText(textOf('import-mapping:saved', 'ar')).waitFor();
-    await chooseRegister(page);
+    await chooseRegister(page, { isEncodingSaved: true });
     expect(
       await column(page, 'Wohin')
         .getByLabel(/Heimatland/)
