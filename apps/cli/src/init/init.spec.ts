@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { parseEnv } from 'node:util';
 import { parse } from 'yaml';
 import { oidcIssuers } from '@safeguard/identity';
@@ -29,7 +30,7 @@ const ANSWERS = {
 async function runPrompts(flags: object, ...lines: string[]) {
   const output = new PassThrough();
   const answers = await collectAnswers({ feeds: true, ...flags }, { input: Readable.from([lines.join('\r\n')]), output });
-  return { answers, shown: String(output.read() ?? '') };
+  return { answers, shown: await text(output.end()) };
 }
 
 describe('the questions', () => {
