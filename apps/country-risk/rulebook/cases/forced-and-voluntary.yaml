@@ -36,6 +36,11 @@
   state: AT
   facts: &transfer { <<: *third, asylumStatus: pending, responsibleStateTransfer: yes, destinationRegion: FR-IDF }
   expect: *plain
+- id: responsible-state-on-appeal
+  title: He has appealed against the refusal of his claim, and the responsible State takes it over
+  state: AT
+  facts: { <<: *transfer, asylumStatus: appeal-pending }
+  expect: *plain
 - id: transfer-from-outside
   title: The same transfer, by a State that does not share those rules
   state: GB

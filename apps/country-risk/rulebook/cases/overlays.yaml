@@ -65,6 +65,13 @@
       also: [SG-30, SG-31, SG-32, SG-44, SG-DE-01, SG-DE-02, SG-DE-03],
       services: [SV-12, SV-13, SV-14],
     }
+- id: germany-child-goes-voluntarily
+  title: Germany, the same child goes home voluntarily, and there is no return decision
+  like: italy-child-enforced
+  state: DE
+  facts: { returnBasis: voluntary, receptionVerifiedFirst: no }
+  without: [EV-10]
+  expect: { individual: high, overall: high, factors: [RF-07], also: [SG-30, SG-31, SG-32, SG-44], services: [SV-12, SV-13, SV-14] }
 - id: germany-child-under-pressure
   title: Germany, a child who agreed to go under pressure
   why: The return counts as forced, so reception must have been verified before the return decision.

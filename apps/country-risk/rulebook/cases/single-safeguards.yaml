@@ -208,6 +208,12 @@
   title: A child with a parent shown not to be involved, and heard
   facts: { ageBand: 12-15, isChild: yes, childSituation: with-parent, childHeard: yes, bestInterestsOutcome: for-return, familyTraced: yes }
   expect: { individual: moderate, overall: elevated, factors: [RF-18], also: [SG-30, SG-31, SG-44], services: [SV-14] }
+- id: SG-31-parent-without-guardian
+  title: The same child, for whom no guardian was appointed
+  why: A parent who is not involved speaks for the child.
+  like: SG-31-parent
+  without: [EV-19]
+  expect: { individual: moderate, overall: elevated, factors: [RF-18], also: [SG-30, SG-31, SG-44], services: [SV-14] }
 - id: SG-31-parent-involved
   title: A child with a parent who may be involved, and no guardian
   facts:

@@ -9,6 +9,9 @@ const DECLARED = FACTS as Readonly<Record<string, FactDeclaration>>;
 const STATES: readonly EvidenceState[] = ['holds', 'stated', 'adverse', 'missing'];
 const LEVELS: Readonly<Record<string, readonly string[]>> = { 'r.individual': INDIVIDUAL_LEVELS, 'r.overall': OVERALL_LEVELS };
 
+/** More would take hours to try, so the mutant needs a written case that detects it. */
+const MAX_COMBINATIONS = 3_000_000;
+
 /** One input that a condition reads, with all of its possible values. */
 interface Question {
   readonly about: 'fact' | 'evidence' | 'flag' | 'level' | 'confirmed';
@@ -97,14 +100,27 @@ function relevantParts(applies: Tree, one: Tree, other: Tree, environment: RuleE
   return [{ op: 'and', operands: kept }, mine, yours];
 }
 
+/** Returns the smallest parts of two trees that hold all their differences. */
+function differingParts(one: Tree, other: Tree): [Tree, Tree] {
+  if ((one.op !== 'and' && one.op !== 'or') || one.op !== other.op || one.operands.length !== other.operands.length) return [one, other];
+  const pairs = one.operands.map((operand, index) => [operand, other.operands[index]!] as const).filter((pair) => !isSame(...pair));
+  return pairs.length === 1 ? differingParts(...pairs[0]!) : [one, other];
+}
+
+/** Compares the differing parts alone first, because they have far fewer inputs. */
+export const areEquivalent = (whenAsked: Tree, ours: Tree, theirs: Tree, environment: RuleEnvironment, needOf: ServiceNeed): boolean =>
+  alwaysAgree({ op: 'constant', value: true }, ...differingParts(ours, theirs), environment, needOf) ||
+  alwaysAgree(whenAsked, ours, theirs, environment, needOf);
+
 /**
  * Returns whether two trees agree wherever a rule applies. It tries every combination of fact values, evidence states and confirmations of
  * required services.
  */
-export function areEquivalent(whenAsked: Tree, ours: Tree, theirs: Tree, environment: RuleEnvironment, needOf: ServiceNeed): boolean {
+function alwaysAgree(whenAsked: Tree, ours: Tree, theirs: Tree, environment: RuleEnvironment, needOf: ServiceNeed): boolean {
   const [applies, one, other] = relevantParts(whenAsked, ours, theirs, environment);
   const questions = questionsOf([applies, one, other], environment);
   const combinations = questions.reduce((product, { answers }) => product * answers.length, 1);
+  if (combinations > MAX_COMBINATIONS) return false;
   for (let index = 0; index < combinations; index += 1) {
     const given: Record<Question['about'], Record<string, unknown>> = { fact: {}, evidence: {}, flag: {}, level: {}, confirmed: {} };
     let rest = index;

@@ -17,7 +17,7 @@ const RANDOM_CASES = 5_000;
 const rulebook = loadRulebook();
 const environment = environmentOf(rulebook.content);
 const needOf = loadServiceNeed(environment);
-const written = loadWrittenCases(rulebook).filter(({ input }) => input.state === undefined);
+const written = loadWrittenCases(rulebook).filter(({ input }) => !Object.hasOwn(rulebook.content.overlays, input.state ?? ''));
 const baseline = written.find(({ id }) => id === 'V-0')?.input.facts ?? {};
 /**
  * The written cases state their expected results. For the random cases, the naive reference implementation supplies the expected results.
