@@ -172,6 +172,10 @@ async function thePersonChoosesToReturn(): Promise<void> {
   const { system } = consoles;
   await advanceTo(system.clock.now().getTime() + REFLECTION_DAYS * 86_400_000);
   await until(async () => (await returnNow()).facts.reflectionStatus === 'ended', 60_000, 'the end of the reflection period');
+  // The destination's crisis checks would otherwise expire before the departure.
+  const nothing = { finding: 'none', source: 'https://example.org/checked' };
+  const checks = { countries: ['AL'], conflict: nothing, disasters: nothing };
+  expect((await system.send('ana.analyst', 'post', '/api/readiness/checks', checks)).status).toBe(201);
   const olga = await as('olga.officer', `/returns/${story.caseRef}`);
   const { page } = olga;
   await olga.click(page.getByRole('button', { name: textOf('case:facts.open') }));
@@ -241,6 +245,8 @@ async function thePersonTravels(): Promise<void> {
 
 async function aPaymentIsRecorded(): Promise<void> {
   const rita = await onTab('rita.representative', 'justice');
+  // The form refuses a payment that lies in the browser's future.
+  await rita.page.clock.setSystemTime(consoles.system.clock.now());
   await record(rita, 'referral-justice:state.change', async (form) => {
     await pick(rita, 'record-form:status', 'awarded', form);
     await form.getByLabel('Amount awarded (GEL)').fill('9000');
