@@ -80,7 +80,8 @@ export function accessibilityChecks(scene: () => Scene): void {
     const caseRef = await caseWithHistory(system);
     await addHistoricalData(system);
     // An account has a name once it has used intake.
-    expect((await system.get('ada.auditor', '/api/accounts/names?user=nobody')).status).toBe(200);
+    const auditor = encodeURIComponent(system.userIdOf('ada.auditor'));
+    expect((await system.get('ada.auditor', `/api/accounts/names?user=${auditor}`)).status).toBe(200);
     const common = await examples(system, caseRef);
     await addFilledPlan(system, common['decided']!);
     return { ...common, ...(await rareExamples(system)) };
