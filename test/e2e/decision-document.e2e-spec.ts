@@ -105,7 +105,7 @@ test('a forced approval says who goes where, what they fear, which sources were 
       'Invented Office, Debts, 1 March 2020',
       'Private reported of disclosures',
       MEASURE,
-      'Safety plan: Supports the return (The authority,',
+      'Safety plan: Supports the return (Officer,',
       'Victim identification status\nConfirmed',
       REASONS,
       'the last day to object is',

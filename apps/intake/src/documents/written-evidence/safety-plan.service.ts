@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import type { FactName, Role, SafetyMeasures } from '@safeguard/contracts';
+import type { EvidenceRecord, FactName, Role, SafetyMeasures } from '@safeguard/contracts';
 import { isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
@@ -20,6 +20,15 @@ type Row = Pick<SafetyMeasure, 'takenBy' | 'service' | 'due'> & Partial<SafetyMe
 /** A counsellor is not shown every fact, and does not learn the others from the plan. */
 const maySee = (risk: FactName | 'other', roles: readonly Role[]): boolean =>
   risk === 'other' || isShown('return.all-facts', roles) || isFactVisibleTo(risk, roles);
+
+/**
+ * The authority's plan is `shown`, so that it follows the authority's rules for retraction. As `issued`, an officer could retract their
+ * own adverse plan without a senior officer.
+ */
+function authorOf(roles: readonly Role[]): Pick<EvidenceRecord, 'issuerRole' | 'basis'> {
+  if (roles.includes('counsellor')) return { issuerRole: 'counsellor', basis: 'issued' };
+  return { issuerRole: roles.includes('senior-officer') ? 'senior-officer' : 'officer', basis: 'shown' };
+}
 
 /** The partners' measures, for a reader who may not read the plan's text. */
 const codedRows = (measures: SafetyMeasures | null): Row[] => [
@@ -52,9 +61,8 @@ export class SafetyPlanService {
       const problems = safetyPlanProblems(measures, { risks, facts, addedServices });
       if (problems.length > 0) throw fieldProblems(problems);
       const expected = partnerMeasures(isFavourable ? measures : []);
-      const basis = roles.includes('counsellor') ? 'issued' : 'shown';
       return {
-        record: { kind: 'EV-02', outcome, basis, issuerRole: 'counsellor', text: { measures }, measures: expected },
+        record: { kind: 'EV-02', outcome, ...authorOf(roles), text: { measures }, measures: expected },
         addedServices: [...new Set([...addedServices, ...expected.onArrival, ...expected.onFollowUp])],
       };
     });

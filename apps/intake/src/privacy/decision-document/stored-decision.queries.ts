@@ -5,9 +5,6 @@ import type { DecidedCase } from './decided-case.js';
 const ON_FILE = `e.return_id = $1 AND e.revision <= $2
   AND NOT EXISTS (SELECT FROM evidence_retraction t WHERE t.return_id = $1 AND t.evidence_id = e.evidence_id AND t.revision <= $2)`;
 
-/** A written safety plan is always filed as a counsellor's, but its basis shows that the authority's own staff entered it. */
-const ISSUER = `CASE WHEN jsonb_typeof(e.measures) = 'object' AND e.basis = 'shown' THEN 'authority' ELSE e.issuer_role::text END`;
-
 /** SQL for `metEarlier` of the review `r`. */
 const MET_EARLIER = `ARRAY(SELECT DISTINCT coalesce(s.entry ->> 'code', s.entry #>> '{}')
   FROM risk_review w, jsonb_array_elements((w.safeguards -> 'met') || (w.safeguards -> 'residual')) s (entry)
@@ -27,7 +24,7 @@ export async function decidedCase(tx: Tx, returnId: string, revision: number, re
                       'metEarlier', ${MET_EARLIER})
                FROM risk_review r WHERE r.review_id = $3) AS review,
             (SELECT coalesce(json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome,
-                      'issuerRole', ${ISSUER}, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
+                      'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                       'persons', e.persons, 'hasContent', has_content(e))
                       ORDER BY e.kind, e.revision, e.evidence_id), '[]')
                FROM evidence e WHERE ${ON_FILE}) AS evidence
