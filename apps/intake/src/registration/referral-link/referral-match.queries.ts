@@ -15,6 +15,11 @@ export async function returnToMatch(tx: Tx, caseRef: string | null, digits: stri
   return (await tx.query<ReturnToMatch[]>(sql, [caseRef, digits]))[0];
 }
 
+/** Locks the returns of these referrals' matches and candidates, or only of their links. Call it before changing those matches. */
+export async function lockReturnsOf(tx: Tx, referralIds: readonly string[], { linksOnly = false } = {}): Promise<void> {
+  await tx.query('SELECT lock_returns_of_referrals($1, $2)', [referralIds, linksOnly]);
+}
+
 export async function findReturnsOf(tx: Tx, referralId: string): Promise<void> {
   await tx.query('SELECT find_returns_of_referral($1)', [referralId]);
 }

@@ -29,7 +29,15 @@ import type { CaseFile } from '../revision/next-revision.js';
 import { offerOf } from './fill-table.js';
 import { bestMatch, rescored } from './match-status.js';
 import { ReferralMatch } from './referral-match.entity.js';
-import { dueReturns, findReturnsOf, markDue, moveMatches, moveMatchesBack, returnToMatch } from './referral-match.queries.js';
+import {
+  dueReturns,
+  findReturnsOf,
+  lockReturnsOf,
+  markDue,
+  moveMatches,
+  moveMatchesBack,
+  returnToMatch,
+} from './referral-match.queries.js';
 import type { ReturnToMatch } from './referral-match.queries.js';
 
 const RETURN_BATCH_SIZE = 20;
@@ -79,7 +87,10 @@ export class ReferralSyncService implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.referrals.listen({ changed: (tx, change) => this.referralChanged(tx, change) });
+    this.referrals.listen({
+      changed: (tx, change) => this.referralChanged(tx, change),
+      erasing: (tx, { referralId }) => lockReturnsOf(tx, [referralId]),
+    });
   }
 
   /** Synchronises one batch of due returns, and returns their number. */
@@ -111,7 +122,7 @@ export class ReferralSyncService implements OnModuleInit {
     const { standing: snapshot, opened } = locked;
     const repository = tx.getRepository(ReferralMatch);
     await this.openReplacements(tx, locked, now);
-    // A referral that changes now waits for this lock, and then marks its matches due again.
+    // A referral that changes now waits for the return, and then marks its matches due again.
     const matches = await repository.find({
       where: { returnId: snapshot.returnId },
       order: { foundAt: 'ASC', matchId: 'ASC' },
@@ -160,6 +171,7 @@ export class ReferralSyncService implements OnModuleInit {
     if (attachedTo !== undefined) return added.some(({ kind }) => kind === 'closing') ? this.attach(tx, file, attachedTo, now) : undefined;
     const identity = [...added, ...retracted].some(({ kind }) => ['form', 'details', 'age', 'closing', 'reopening', 'join'].includes(kind));
     const separatedFrom = recordsOf({ records: retracted }, 'closing').find(({ facts }) => facts.isJoined === true)?.facts.attachedTo;
+    await lockReturnsOf(tx, [file.referralId, separatedFrom ?? []].flat(), { linksOnly: !identity });
     if (separatedFrom !== undefined) await this.separate(tx, file, separatedFrom, now);
     await markDue(tx, file.referralId, { identity, retraction: retracted.length > 0 });
     if (identity) await findReturnsOf(tx, file.referralId);
@@ -169,6 +181,7 @@ export class ReferralSyncService implements OnModuleInit {
     const openOf = (id: string): Promise<ReferralMatch[]> => tx.getRepository(ReferralMatch).findBy({ referralId: id, status: 'open' });
     for (const { matchId } of await openOf(duplicate.referralId))
       await this.referrals.clear(tx, duplicate, 'AL-53', subjectOf(matchId), now);
+    await lockReturnsOf(tx, [duplicate.referralId]);
     await moveMatches(tx, duplicate.referralId, referralId);
     for (const file of await this.referrals.load(tx, [referralId]))
       for (const { matchId } of await openOf(referralId)) await this.alertOpen(tx, file, matchId, now);

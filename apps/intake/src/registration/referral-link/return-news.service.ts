@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
+import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { subjectOf } from '../../case/act/alert-messages.js';
 import { ReferralFiles } from '../../referral/file/referral-files.service.js';
@@ -21,6 +22,7 @@ export class ReturnNewsService {
   constructor(
     private readonly transactions: Transactions,
     private readonly referrals: ReferralFiles,
+    private readonly clock: Clock,
   ) {}
 
   /** Announces the events of one batch of matches, and returns the number of matches. */
@@ -48,14 +50,21 @@ export class ReturnNewsService {
     const newEvents = news.filter(({ key }) => !match.announced.includes(key));
     const endedKeys = match.announced.filter((key) => !announced.includes(key));
     if (newEvents.length === 0 && endedKeys.length === 0) return;
-    await this.referrals.actIn(tx, SYSTEM, match.referralId, 'referral.link', async ({ file, now, add }) => {
-      const subject = (key: string): string => `${key}.${subjectOf(matchId)}`;
+    const now = this.clock.now();
+    const subject = (key: string): string => `${key}.${subjectOf(matchId)}`;
+    for (const file of await this.referrals.load(tx, [match.referralId])) {
       for (const key of endedKeys) await this.referrals.clear(tx, file, codeOf(key), subject(key), now);
-      for (const { event, key, travelDate } of newEvents) {
-        // The traveller may be a different person, so nothing is recorded in the file yet.
-        if (event !== 'possibly-removed') add('return-event', { matchId, returnEvent: event, travelDate });
+      for (const { event, key } of newEvents)
         await this.referrals.alert(tx, file, { code: codeOf(key), subject: subject(key), reasons: [`return-${event}`] }, now);
-      }
+    }
+    // After a possible removal, the traveller may be a different person, so nothing is recorded in the file yet.
+    const records = newEvents.flatMap(({ event, travelDate }) =>
+      event === 'possibly-removed' ? [] : { matchId, returnEvent: event, travelDate },
+    );
+    // An action without records would mark the links as due. That locks their returns after this match, which can deadlock.
+    if (records.length === 0) return;
+    await this.referrals.actIn(tx, SYSTEM, match.referralId, 'referral.link', ({ add }) => {
+      for (const facts of records) add('return-event', facts);
     });
   }
 }
