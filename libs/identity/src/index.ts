@@ -17,4 +17,4 @@ export * from './policy-views.js';
 export { revocationDigest, REVOCATIONS_CLAIM } from './revocations.js';
 export type { RevocationDocument } from './revocations.js';
 export { invalidToken, isTokenError, TokenVerifier } from './token-verifier.js';
-export { organisationNames } from './organisation-names.config.js';
+export { OrganisationNames, organisationNames } from './organisation-names.config.js';

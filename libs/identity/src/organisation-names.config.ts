@@ -19,3 +19,16 @@ export function organisationNames(text = '{}'): Readonly<Record<string, string>>
     throw new ConfigError([`GATEWAY_ORGANISATION_NAMES must name each id of an organisation in up to ${String(MAX_NAME_LENGTH)} letters`]);
   return parsed as Readonly<Record<string, string>>;
 }
+
+/** Looks up the names in GATEWAY_ORGANISATION_NAMES. An organisation without a configured name is named by its id. */
+export class OrganisationNames {
+  private readonly names: ReadonlyMap<string, string>;
+
+  constructor(setting?: string) {
+    this.names = new Map(Object.entries(organisationNames(setting)));
+  }
+
+  of(organisation: string): string {
+    return this.names.get(organisation) ?? organisation;
+  }
+}

@@ -1,5 +1,5 @@
 import { Module } from '@nestjs/common';
-import { organisationNames } from '@safeguard/identity';
+import { OrganisationNames } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { Transactions, transactionsToken } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
@@ -20,7 +20,6 @@ import { ReferralDocumentController } from './evidence-file/referral-document.co
 import { ReferralDocuments } from './evidence-file/referral-document.service.js';
 import { VirusScanner } from './evidence-file/virus-scanner.client.js';
 import { AskedPartnerService } from './evidence-request/asked-partner.service.js';
-import { AuthorityNames } from './evidence-request/authority-names.js';
 import { EvidenceLetterConsumer } from './evidence-request/evidence-letter.consumer.js';
 import { EvidenceLetterService } from './evidence-request/evidence-letter.service.js';
 import { EvidenceLinkController } from './evidence-request/evidence-link.controller.js';
@@ -51,9 +50,9 @@ import { WrittenEvidenceService } from './written-evidence/written-evidence.serv
     SeniorReviewService,
     AskedPartnerService,
     {
-      provide: AuthorityNames,
+      provide: OrganisationNames,
       inject: [IntakeConfig],
-      useFactory: (config: IntakeConfig) => new AuthorityNames(organisationNames(config.GATEWAY_ORGANISATION_NAMES)),
+      useFactory: (config: IntakeConfig) => new OrganisationNames(config.GATEWAY_ORGANISATION_NAMES),
     },
     CaseVaults,
     EvidenceFileService,

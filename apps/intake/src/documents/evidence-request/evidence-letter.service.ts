@@ -1,13 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { LetterText } from '@safeguard/contracts';
 import type { EvidenceLetterUndelivered } from '@safeguard/contracts';
+import { OrganisationNames } from '@safeguard/identity';
 import { isLanguage } from '@safeguard/pages';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { AskedPartnerService } from './asked-partner.service.js';
-import { AuthorityNames } from './authority-names.js';
 import { findRequest, linkOfLetter, markLetterUndelivered, blockerToAsking, findRequestOfLink } from './evidence-request.queries.js';
 import { letterText } from './letter-text.js';
 import { linkRefusal } from './request-status.js';
@@ -28,7 +28,7 @@ export class EvidenceLetterService {
     private readonly vaults: CaseVaults,
     private readonly links: SignedLinks,
     private readonly partner: AskedPartnerService,
-    private readonly authorityNames: AuthorityNames,
+    private readonly organisationNames: OrganisationNames,
     private readonly clock: Clock,
   ) {}
 
@@ -59,7 +59,7 @@ export class EvidenceLetterService {
     if ((await blockerToAsking(tx, request, persons)) !== null) return undefined;
     const language = isLanguage(request.language) ? request.language : 'en';
     const { caseRef, authority } = request;
-    const text = letterText(language, this.authorityNames.of(request.askingAuthority), request, this.links.pathOf(link));
+    const text = letterText(language, this.organisationNames.of(request.askingAuthority), request, this.links.pathOf(link));
     return { wanted: true, address: email, language, caseRef, authority, ...text };
   }
 }

@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream';
 import { Injectable, Logger } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
+import { OrganisationNames } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { chooseLanguage, chooseLanguageForPerson } from '@safeguard/pages';
 import type { LanguageRequest, Language, Page } from '@safeguard/pages';
@@ -22,7 +23,6 @@ import { linkedTask } from './linked-task.js';
 import { readLinkedForm } from './read-linked-form.js';
 import type { LinkedAnswer } from './read-linked-form.js';
 import { AskedPartnerService } from './asked-partner.service.js';
-import { AuthorityNames } from './authority-names.js';
 import {
   currentSituation,
   findRequest,
@@ -79,7 +79,7 @@ export class LinkedAnswerService {
     private readonly files: EvidenceFileService,
     private readonly links: SignedLinks,
     private readonly partner: AskedPartnerService,
-    private readonly authorityNames: AuthorityNames,
+    private readonly organisationNames: OrganisationNames,
     private readonly clock: Clock,
   ) {}
 
@@ -160,7 +160,7 @@ export class LinkedAnswerService {
       const isWithheld = (await blockerToAsking(tx, request, persons)) !== null;
       if (isWithheld && (await blockerToAdverseAnswer(tx, request, persons)) !== null) throw new LinkUnusable('revoked');
       const by = {
-        authority: this.authorityNames.of(request.askingAuthority),
+        authority: this.organisationNames.of(request.askingAuthority),
         isAdverseOnly: isWithheld || wasTransferred(request),
         isWithheld,
       };

@@ -1,6 +1,6 @@
 import { Controller, Get, Param, Post, Req, Res } from '@nestjs/common';
 import { ApiExcludeController } from '@nestjs/swagger';
-import { organisationNames, Public } from '@safeguard/identity';
+import { OrganisationNames, Public } from '@safeguard/identity';
 import { Html } from '@safeguard/pages';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import encodeQR from 'qr';
@@ -19,7 +19,7 @@ type OpenLink = Extract<LinkLookup, { state: 'open' }>;
 @Controller()
 export class EnrolmentController {
   private readonly signIn: string;
-  private readonly organisationNames: ReadonlyMap<string, string>;
+  private readonly organisationNames: OrganisationNames;
 
   constructor(
     private readonly enrolment: Enrolment,
@@ -29,7 +29,7 @@ export class EnrolmentController {
     const address = new URL('/auth/sign-in', callback);
     address.searchParams.set('issuer', callback.split('/').at(-1) ?? '');
     this.signIn = address.href;
-    this.organisationNames = new Map(Object.entries(organisationNames(config.GATEWAY_ORGANISATION_NAMES)));
+    this.organisationNames = new OrganisationNames(config.GATEWAY_ORGANISATION_NAMES);
   }
 
   @Get('invitation/:secret')
@@ -83,7 +83,7 @@ export class EnrolmentController {
   private async showChoice(request: FastifyRequest, reply: FastifyReply, { invitation, name }: OpenLink, message?: string): Promise<void> {
     const passkey = await this.enrolment.askForPasskey(invitation, name);
     const { roles, renews } = invitation;
-    const organisation = this.organisationNames.get(invitation.organisation) ?? invitation.organisation;
+    const organisation = this.organisationNames.of(invitation.organisation);
     const page = invitationPage(readerOf(request), { organisation, roles, renews, name, passkey, message });
     await showPage(reply, message === undefined ? 200 : 403, page);
   }

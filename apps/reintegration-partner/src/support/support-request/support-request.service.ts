@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { dayOf, SERVICES, startOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { isAllowedIn, isPartner, organisationNames, purposeOf, visibleToPartner } from '@safeguard/identity';
+import { isAllowedIn, isPartner, OrganisationNames, purposeOf, visibleToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -30,7 +30,7 @@ const PAGE = 50;
 /** Reads in the caller's own context. Row-level security decides which rows are visible, and the view decides which fields. */
 @Injectable()
 export class SupportRequestService {
-  private readonly organisationNames: ReadonlyMap<string, string>;
+  private readonly organisationNames: OrganisationNames;
 
   constructor(
     private readonly transactions: Transactions,
@@ -38,7 +38,7 @@ export class SupportRequestService {
     private readonly config: ReintegrationPartnerConfig,
     private readonly clock: Clock,
   ) {
-    this.organisationNames = new Map(Object.entries(organisationNames(config.GATEWAY_ORGANISATION_NAMES)));
+    this.organisationNames = new OrganisationNames(config.GATEWAY_ORGANISATION_NAMES);
   }
 
   async list(caller: Caller, page: SupportRequestPageDto): Promise<SupportRequestPage> {
@@ -124,7 +124,7 @@ export class SupportRequestService {
   private viewForPartner(row: OfferedRequest): PartnerView {
     const view = partnerView(row, (code) => this.label(code), dayOf(this.clock.now()));
     const { authority, host } = row.need;
-    const authorityName = authority === undefined || host !== undefined ? null : (this.organisationNames.get(authority) ?? authority);
+    const authorityName = authority === undefined || host !== undefined ? null : this.organisationNames.of(authority);
     const contactPhone = this.config.REINTEGRATION_PARTNER_CONTACT_PHONE ?? null;
     return visibleToPartner(row.isConfirmed ? 'confirmed' : 'offered', { ...view, authorityName, contactPhone }) as PartnerView;
   }
