@@ -51,13 +51,16 @@ export async function storedReviewsAfter(tx: Tx, after: string, limit: number): 
   return tx.query(`${stored} WHERE r.review_id > $1 ORDER BY r.review_id LIMIT $2`, [after, limit]);
 }
 
+/** A subquery, because the planner expects one revision per case and would join every review to every input of a long case. */
+const AUTHORITY_OF_INPUT = '(SELECT i.authority FROM review_input i WHERE i.case_ref = r.case_ref AND i.revision = r.revision)';
+
 /** Returns a page of a case's reviews, newest first. A non-null `authority` limits it to that authority's cases. */
 export async function reviewsOfCase(tx: Tx, caseRef: string, authority: string | null, limit: number, skip = 0): Promise<ReviewOfCase[]> {
   return tx.query(
     `SELECT r.review_id AS "reviewId", r.revision, r.version, r.as_of AS "asOf", r.ends_on::text AS "endsOn", r.individual_level AS "individualLevel",
        r.destination_level AS "destinationLevel", r.overall_level AS "overallLevel", r.outcome_digest AS "outcomeDigest", r.cause
-     FROM risk_review r JOIN review_input i USING (case_ref, revision)
-     WHERE r.case_ref = $1 AND ($2::text IS NULL OR i.authority = $2) ORDER BY r.version DESC LIMIT $3 OFFSET $4`,
+     FROM risk_review r
+     WHERE r.case_ref = $1 AND ($2::text IS NULL OR ${AUTHORITY_OF_INPUT} = $2) ORDER BY r.version DESC LIMIT $3 OFFSET $4`,
     [caseRef, authority, limit, skip],
   );
 }

@@ -93,7 +93,7 @@ export function comingJourneys(tx: Tx, now: Date, after: Position | undefined, l
                             AND ${coversJourney('j.departs_at')} LIMIT 1) AS "missionId"
        FROM journey j
       WHERE j.arrives_at > $1 AND NOT j.cancelled AND ${IS_NEWEST} AND ($2::timestamptz IS NULL OR (j.departs_at, j.journey_id) > ($2, $3::uuid))
-        AND EXISTS (SELECT FROM planned_return p WHERE p.return_id IN (${ON_JOURNEY}) AND p.state NOT IN ('refused', 'withdrawn', 'closed'))
+        AND EXISTS (SELECT FROM planned_return p WHERE p.return_id = ANY (ARRAY(${ON_JOURNEY})) AND p.state NOT IN ('refused', 'withdrawn', 'closed'))
       ORDER BY j.departs_at, j.journey_id LIMIT $4`,
     [now, after?.at ?? null, after?.id ?? null, limit],
   );
