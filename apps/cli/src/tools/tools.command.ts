@@ -26,8 +26,10 @@ async function impact(args: readonly string[]): Promise<number> {
     return 0;
   };
   if (process.env['DATABASE_URL']) return preview(process.env);
-  return withServers(findInstallation(), async (servers) =>
+  const installation = findInstallation();
+  return withServers(installation, async (servers) =>
     preview({
+      COUNTRY_RISK_AUTHORITY_STATES: installation.settings['COUNTRY_RISK_AUTHORITY_STATES'] || '{}',
       DATABASE_URL: await servers.roleUrl('country_risk_app'),
       INTAKE_WORKER_DATABASE_URL: await servers.roleUrl('intake_worker'),
     }),

@@ -95,7 +95,7 @@ async function impact(folder: string | undefined, { json, limit, after }: Option
   const { withDatabase } = await import('../impact/stored-rulebooks.loader.js');
   const maxReturns = Number(limit ?? 50);
   if (!Number.isInteger(maxReturns) || maxReturns < 0 || maxReturns > 10_000) throw new Error('--limit is a whole number from 0 to 10000');
-  const found = await withDatabase((of) => of.impact.of(candidate, { after: after ?? null, limit: maxReturns }));
+  const found = await withDatabase((of) => of.impact.of(candidate, { after: after ?? null, limit: maxReturns }, of.states));
   out(json === true ? JSON.stringify(found, null, 2) : describeImpact(found));
 }
 

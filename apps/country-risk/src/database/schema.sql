@@ -589,6 +589,7 @@ CREATE TABLE reviewed_return (
   departed_at timestamp with time zone,
   journey_ends_at timestamp with time zone,
   event_version integer NOT NULL DEFAULT 0,
+  state text,
   CONSTRAINT reviewed_return_pkey PRIMARY KEY (case_ref)
 );
 CREATE INDEX reviewed_return_due_on ON reviewed_return USING btree (due_on) WHERE is_open AND review_id IS NOT NULL;
@@ -615,6 +616,7 @@ CREATE TABLE risk_review (
   cause text NOT NULL,
   made_at timestamp with time zone NOT NULL,
   route_crisis date,
+  state text,
   CONSTRAINT risk_review_pkey PRIMARY KEY (review_id),
   CONSTRAINT risk_review_version UNIQUE (case_ref, version)
 );

@@ -11,6 +11,7 @@ import type { ProfileSnapshot } from '../country/profile.js';
 import { signatureOf, verdictKey } from '../review/case-signature.js';
 import { evaluateReview } from '../review/evaluate-review.js';
 import { outcomeDigest } from '../review/outcome-digest.js';
+import { withState } from '../review/review-case.js';
 import type { ReviewCase } from '../review/review-case.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
@@ -33,6 +34,8 @@ const MAX_CACHED = 10_000;
  */
 const MAX_ALTERNATIVES = 16;
 
+type States = ReadonlyMap<string, string>;
+
 /** Previews the effect of a rulebook before it is activated. Returns are read in read-only transactions. */
 @Injectable()
 export class ImpactService {
@@ -46,11 +49,12 @@ export class ImpactService {
   /**
    * Compares the rulebook in force with a candidate, using today's profiles for both.
    * @param page Selects which affected returns are listed.
+   * @param states The State that each authority will have under the candidate.
    */
-  async of(candidate: Rulebook, page: { readonly after: string | null; readonly limit: number }): Promise<Impact> {
+  async of(candidate: Rulebook, page: { readonly after: string | null; readonly limit: number }, states?: States): Promise<Impact> {
     const today = dayOf(this.clock.now());
     const inForce = await this.inReadOnlyTransaction((tx) => this.rulebooks.inForce(tx));
-    const compared = new Comparison(inForce, candidate, today, this.profiles);
+    const compared = new Comparison(inForce, candidate, today, this.profiles, states);
     const counts = new Counts(page);
     for (let last: string | null = NIL_UUID; last !== null;) last = (await this.count(compared, counts, last, PAGE_SIZE))?.caseRef ?? null;
     return {
@@ -155,6 +159,7 @@ class Comparison {
     private readonly candidate: Rulebook,
     private readonly today: string,
     private readonly profiles: ProfileService,
+    private readonly states?: States,
   ) {}
 
   async load(tx: Tx, returns: readonly OpenReturn[]): Promise<void> {
@@ -162,18 +167,28 @@ class Comparison {
     this.current = countries.length === 0 ? new Map<string, ProfileSnapshot>() : await this.profiles.current(tx, countries);
   }
 
-  of({ country, region, routeCrisis, input }: OpenReturn): Compared {
-    const review = JSON.parse(input) as ReviewCase;
+  of({ country, region, routeCrisis, authority, input, state }: OpenReturn): Compared {
+    const current = JSON.parse(withState(input, state)) as ReviewCase;
+    const newState = this.states?.get(authority);
+    const sides = [
+      { rulebook: this.inForce, review: current },
+      { rulebook: this.candidate, review: newState === undefined ? current : { ...current, state: newState } },
+    ];
     const profile = this.current.get(country ?? '') ?? UNKNOWN_DESTINATION;
-    const by = [this.inForce, this.candidate].map((rulebook) => {
+    const by = sides.map(({ rulebook, review }) => {
       const destination = withRouteCrisis(this.profiles.reading(profile, rulebook, this.today, region), routeCrisis);
-      return { rulebook, destination, key: verdictKey(signatureOf(review, rulebook, this.today), destination, rulebook, this.today) };
+      return {
+        rulebook,
+        review,
+        destination,
+        key: verdictKey(signatureOf(review, rulebook, this.today), destination, rulebook, this.today),
+      };
     });
     const key = by.some((one) => one.key === null) ? null : by.map((one) => one.key).join(' ');
     const known = key === null ? undefined : this.known.get(key);
     if (known !== undefined) return known;
     this.judged += 1;
-    const [before, after] = by.map(({ rulebook, destination }) => evaluateReview(review, destination, rulebook, this.today));
+    const [before, after] = by.map(({ rulebook, review, destination }) => evaluateReview(review, destination, rulebook, this.today));
     if (before === undefined || after === undefined) throw new Error('a comparison has two sides');
     const difference = { ...compareOutcomes(before, after), changesResult: outcomeDigest(before) !== outcomeDigest(after) };
     if (key !== null) this.known.set(key, difference);

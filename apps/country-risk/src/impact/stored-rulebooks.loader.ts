@@ -3,14 +3,23 @@ import { Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { PersistenceModule } from '@safeguard/persistence';
 import { loadConfig, PlatformModule } from '@safeguard/platform';
-import { IsUrl } from 'class-validator';
+import { IsJSON, IsUrl } from 'class-validator';
 import { ProfileService } from '../country/profile.service.js';
+import { statesIn } from '../review/authority-states.service.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { RulebookService, SHIPPED_RULEBOOK } from '../rulebook/rulebook.service.js';
 import { ImpactService } from './impact.service.js';
 
-class DatabaseConfig {
+class ReadingConfig {
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly DATABASE_URL!: string;
+  @IsJSON() readonly COUNTRY_RISK_AUTHORITY_STATES: string = '{}';
+}
+
+interface Reading {
+  readonly rulebooks: RulebookService;
+  readonly impact: ImpactService;
+  /** The configured State of each authority. */
+  readonly states: ReadonlyMap<string, string>;
 }
 
 /** A minimal module with only the read-only services. */
@@ -21,7 +30,7 @@ class ReadingModule {
       module: ReadingModule,
       imports: [
         PlatformModule,
-        PersistenceModule.forRoot({ url: loadConfig(DatabaseConfig).DATABASE_URL, entities: [], poolSize: 2, allowsStandby: true }),
+        PersistenceModule.forRoot({ url: loadConfig(ReadingConfig).DATABASE_URL, entities: [], poolSize: 2, allowsStandby: true }),
       ],
       providers: [{ provide: SHIPPED_RULEBOOK, useFactory: () => loadRulebook() }, RulebookService, ProfileService, ImpactService],
     };
@@ -29,12 +38,11 @@ class ReadingModule {
 }
 
 /** Connects to the database at `DATABASE_URL`, runs the work and disconnects. */
-export async function withDatabase<T>(
-  work: (of: { readonly rulebooks: RulebookService; readonly impact: ImpactService }) => Promise<T>,
-): Promise<T> {
+export async function withDatabase<T>(work: (of: Reading) => Promise<T>): Promise<T> {
+  const states = statesIn(loadConfig(ReadingConfig).COUNTRY_RISK_AUTHORITY_STATES);
   const app = await NestFactory.createApplicationContext(ReadingModule.forRoot() as never, { logger: ['error'], abortOnError: false });
   try {
-    return await work({ rulebooks: app.get(RulebookService), impact: app.get(ImpactService) });
+    return await work({ rulebooks: app.get(RulebookService), impact: app.get(ImpactService), states });
   } finally {
     await app.close();
   }

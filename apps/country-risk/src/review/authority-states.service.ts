@@ -29,7 +29,7 @@ export class AuthorityStates {
   }
 }
 
-function statesIn(text: string): Map<string, string> {
+export function statesIn(text: string): Map<string, string> {
   const written: unknown = JSON.parse(text);
   const entries = typeof written === 'object' && written !== null && !Array.isArray(written) ? Object.entries(written) : null;
   if (entries?.every(([authority, state]) => ORGANISATION_ID.test(authority) && isCountryCode(state)) !== true)

@@ -43,6 +43,8 @@ export interface MadeReview extends ReviewSubject {
   readonly signature: CaseSignature;
   /** The first day of the travel window, or null if unknown. */
   readonly windowEarliest: string | null;
+  /** The State whose overlay applies, or null if unknown. */
+  readonly state: string | null;
   /** Why the review was made: `received`, or the cause that outdated the previous one. */
   readonly cause: string;
 }
@@ -101,6 +103,7 @@ export function makeReview(
     verdict,
     signature,
     windowEarliest: review.travelWindow?.earliest ?? null,
+    state: review.state ?? null,
   };
 }
 

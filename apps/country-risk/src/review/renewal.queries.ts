@@ -1,6 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Verdict } from './made-review.js';
 import type { RevisionOfCase } from './outdated-case.js';
+import { withState } from './review-case.js';
 
 /** A review that a case shares with others. */
 export interface SharedReviewRow {
@@ -15,16 +16,17 @@ export interface SharedReviewRow {
 }
 
 /**
- * Loads the stored inputs of these revisions, by case. The caller names the revision, because a newer revision may have arrived since the
- * caller read the case.
+ * Loads the stored inputs of these revisions with their current State, by case. The caller names the revision, because a newer revision may
+ * have arrived since the caller read the case.
  */
 export async function inputsOf(tx: Tx, cases: readonly RevisionOfCase[]): Promise<Map<string, string>> {
   if (cases.length === 0) return new Map();
-  const rows = await tx.query<{ case_ref: string; input: string }[]>(
-    'SELECT case_ref, input FROM unnest($1::uuid[], $2::int[]) AS asked (case_ref, revision) JOIN review_input USING (case_ref, revision)',
+  const rows = await tx.query<{ case_ref: string; input: string; state: string | null }[]>(
+    `SELECT case_ref, input, (SELECT r.state FROM reviewed_return r WHERE r.case_ref = asked.case_ref) AS state
+     FROM unnest($1::uuid[], $2::int[]) AS asked (case_ref, revision) JOIN review_input USING (case_ref, revision)`,
     [cases.map(({ caseRef }) => caseRef), cases.map(({ revision }) => revision)],
   );
-  return new Map(rows.map(({ case_ref, input }) => [case_ref, input]));
+  return new Map(rows.map(({ case_ref, input, state }) => [case_ref, withState(input, state)]));
 }
 
 const WRITE_SHARED = `
@@ -40,12 +42,13 @@ const WRITE_SHARED = `
       rulebook_digest = m.rulebook_digest, outcome_digest = m.outcome_digest, route_crisis = m.route_crisis,
       ends_on = m.ends_on, due_on = m.due_on
     FROM made m WHERE r.case_ref = m.case_ref
-    RETURNING r.case_ref, r.revision, r.review_version),
+    RETURNING r.case_ref, r.revision, r.review_version, r.state),
   written AS (
     INSERT INTO risk_review (review_id, case_ref, revision, version, as_of, ends_on, profile_version, rulebook_digest, outcome_digest,
-      trace_digest, individual_level, destination_level, overall_level, factors, cause, route_crisis, made_at)
+      trace_digest, individual_level, destination_level, overall_level, factors, cause, route_crisis, state, made_at)
     SELECT m.review_id, m.case_ref, c.revision, c.review_version, $15, m.ends_on, m.profile_version, m.rulebook_digest, m.outcome_digest,
-      m.trace_digest, m.individual_level, m.destination_level, m.overall_level, string_to_array(m.factors, ','), $16, m.route_crisis, $15
+      m.trace_digest, m.individual_level, m.destination_level, m.overall_level, string_to_array(m.factors, ','), $16, m.route_crisis,
+      c.state, $15
     FROM current c JOIN made m USING (case_ref)
     RETURNING case_ref, version)
   SELECT case_ref, version FROM written WHERE case_ref = ANY ($17::uuid[])`;

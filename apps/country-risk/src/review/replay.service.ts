@@ -9,6 +9,7 @@ import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { replayReview } from './replay.js';
 import type { Replayed } from './replay.js';
+import { withState } from './review-case.js';
 import { storedReviewsAfter } from './stored-review.queries.js';
 import type { ReviewToReplay, StoredReview } from './stored-review.queries.js';
 
@@ -36,7 +37,7 @@ export class ReplayService {
     const profile = await this.profiles.version(tx, stored.country, stored.profileVersion);
     const today = dayOf(stored.asOf);
     const destination = withRouteCrisis(this.profiles.reading(profile, rulebook, today, stored.region), stored.routeCrisis);
-    const again = replayReview(stored.input, destination, rulebook, today);
+    const again = replayReview(withState(stored.input, stored.state), destination, rulebook, today);
     const isIdentical =
       again.outcomeDigest === stored.outcomeDigest &&
       again.traceDigest === stored.traceDigest &&

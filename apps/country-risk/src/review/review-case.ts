@@ -36,6 +36,11 @@ export function reviewCaseOf(message: FactsOnRecord, state?: string): ReviewCase
   };
 }
 
+/** Returns a stored input with the State that a review applies. With null, the input keeps the State under which it was received. */
+export function withState(input: string, state: string | null): string {
+  return state === null || input.endsWith(`"state":"${state}"}`) ? input : JSON.stringify({ ...(JSON.parse(input) as ReviewCase), state });
+}
+
 /** Serialises a case canonically. Facts are sorted by name. Records and persons keep their order, with their fields in a fixed order. */
 export function canonicalCase({ facts, evidence, travelWindow, persons, state }: ReviewCase): string {
   const known = facts as Record<string, unknown>;

@@ -43,9 +43,10 @@ const COLUMNS = [
   ['own_notes', 'boolean'],
   ['route_crisis', 'date'],
   ['passes', 'text'],
+  ['state', 'text'],
 ] as const;
 const NAMES = COLUMNS.map(([name]) => name).join(', ');
-/** The new reviews as a table, from parameters $1 to $28. */
+/** The new reviews as a table, from parameters $1 to $29. */
 const MADE = `SELECT ${NAMES}, string_to_array(nullif(passes, ''), ' ') AS transit FROM unnest(${COLUMNS.map(([, type], index) => `$${String(index + 1)}::${type}[]`).join(', ')}) AS m (${NAMES})`;
 const MADE_AT = `$${String(COLUMNS.length + 1)}`;
 
@@ -79,13 +80,14 @@ function reviewColumns(reviews: readonly MadeReview[]): unknown[][] {
     own_notes: signature.ownNotes,
     route_crisis: of.routeCrisis,
     passes: of.transit.join(' '),
+    state: of.state,
   }));
   return COLUMNS.map(([name]) => rows.map((row) => row[name]));
 }
 
 /** The columns that a case's row copies from its newest review. */
 const COPIED_COLUMNS = `authority, country, region, revision, review_id, profile_version, rulebook_digest, outcome_digest, ends_on, due_on, scheme,
-  signature, signature_ends, window_earliest, window_latest, assessed_first, assessed_last, own_notes, route_crisis, transit`;
+  signature, signature_ends, window_earliest, window_latest, assessed_first, assessed_last, own_notes, route_crisis, transit, state`;
 const EXCLUDED = COPIED_COLUMNS.split(/,\s*/)
   .map((name) => `${name} = excluded.${name}`)
   .join(', ');
@@ -95,9 +97,10 @@ const FROM_MADE = COPIED_COLUMNS.split(/,\s*/)
 
 const INSERT_REVIEWS = `
   INSERT INTO risk_review (review_id, case_ref, revision, version, as_of, ends_on, profile_version, rulebook_digest, outcome_digest, trace_digest,
-    individual_level, destination_level, overall_level, factors, cause, route_crisis, made_at)
+    individual_level, destination_level, overall_level, factors, cause, route_crisis, state, made_at)
   SELECT m.review_id, m.case_ref, m.revision, c.review_version, m.as_of, m.ends_on, m.profile_version, m.rulebook_digest, m.outcome_digest,
-    m.trace_digest, m.individual_level, m.destination_level, m.overall_level, string_to_array(m.factors, ','), m.cause, m.route_crisis, ${MADE_AT}
+    m.trace_digest, m.individual_level, m.destination_level, m.overall_level, string_to_array(m.factors, ','), m.cause, m.route_crisis,
+    m.state, ${MADE_AT}
   FROM current c JOIN made m USING (case_ref)`;
 
 /** Ensures that late or repeated messages store nothing about an erased person. */
@@ -113,7 +116,7 @@ const WRITE_RECEIVED = `
   input AS (
     INSERT INTO review_input (case_ref, revision, authority, country, region, recorded_at, input, stale)
     SELECT i.case_ref, i.revision, i.authority, i.country, i.region, i.recorded_at, i.input, c.case_ref IS NULL
-    FROM unnest($30::uuid[], $31::int[], $32::text[], $33::text[], $34::text[], $35::timestamptz[], string_to_array($36::text, chr(30)))
+    FROM unnest($31::uuid[], $32::int[], $33::text[], $34::text[], $35::text[], $36::timestamptz[], string_to_array($37::text, chr(30)))
       AS i (case_ref, revision, authority, country, region, recorded_at, input)
     LEFT JOIN current c ON c.case_ref = i.case_ref AND c.revision = i.revision
     WHERE ${notErased('i')}

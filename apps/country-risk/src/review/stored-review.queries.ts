@@ -20,6 +20,8 @@ export interface StoredReview {
   readonly country: string | null;
   readonly region: string | null;
   readonly input: string;
+  /** The State that the review applied, or null for the input's. */
+  readonly state: string | null;
   /** When the review's input was generalised after the person's erasure. Such a review can no longer be replayed. */
   readonly generalisedAt: Date | null;
 }
@@ -27,7 +29,7 @@ export interface StoredReview {
 const STORED = `
   SELECT r.review_id AS "reviewId", r.case_ref AS "caseRef", r.revision, r.version, r.as_of AS "asOf", r.ends_on::text AS "endsOn",
     r.profile_version AS "profileVersion", r.rulebook_digest AS "rulebookDigest", r.outcome_digest AS "outcomeDigest",
-    r.trace_digest AS "traceDigest", r.cause, r.route_crisis::text AS "routeCrisis", r.made_at AS "madeAt", i.authority, i.country, i.region, i.input, i.generalised_at AS "generalisedAt"
+    r.trace_digest AS "traceDigest", r.cause, r.state, r.route_crisis::text AS "routeCrisis", r.made_at AS "madeAt", i.authority, i.country, i.region, i.input, i.generalised_at AS "generalisedAt"
   FROM risk_review r JOIN review_input i USING (case_ref, revision)`;
 
 /** Loads a review. A non-null `authority` limits the search to that authority's cases. */

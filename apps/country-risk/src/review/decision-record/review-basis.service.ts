@@ -18,12 +18,12 @@ export class ReviewBasisService {
   async of(caseRef: string, reviewId: string): Promise<ReviewBasisAnswer> {
     const read = await this.reviews.readForCase(caseRef, reviewId);
     if (read === undefined) return {};
-    const { asOf, rulebookDigest, outcomeDigest, traceDigest, input, region, routeCrisis, ...stored } = read.stored;
+    const { asOf, rulebookDigest, outcomeDigest, traceDigest, region, routeCrisis, ...stored } = read.stored;
     const profile = await this.transactions.run(SYSTEM, (tx) => this.profiles.version(tx, stored.country, stored.profileVersion));
     const country: CountryFile = { region, routeCrisis, profile };
     const review: ReviewFile = { reviewId, asOf: asOf.toISOString(), rulebookDigest, outcomeDigest, traceDigest, ...resultOf(read.review) };
     return {
-      facts: JSON.stringify(JSON.parse(input), null, 2),
+      facts: JSON.stringify(read.reviewCase, null, 2),
       rulebook: read.rulebook.canonical,
       country: JSON.stringify(country, null, 2),
       review: JSON.stringify(review, null, 2),
