@@ -11,7 +11,7 @@ import { useSupportInDoubt } from '../case/unconfirmed-support.js';
 
 function Missing({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
-  const { caseRef, support } = planned;
+  const { caseRef, support, turn } = planned;
   const { inDoubt } = useSupportInDoubt(planned);
   const { groupOf } = useSafeguardStatus(planned);
   // Leave out safeguards that wait for a partner, which are counted under support.
@@ -19,12 +19,18 @@ function Missing({ planned }: { readonly planned: PlannedReturn }) {
   const untilConfirmed = listedSafeguards(planned).filter((open) => groupOf(open) === 'basis').length;
   // Count no unconfirmed services during the assessment, because unknown facts inflate the list of services.
   const unconfirmed = showsAssessmentProgress(planned) ? 0 : new Set([...(support?.uncovered ?? []), ...inDoubt]).size;
+  const withoutContent = turn.about === 'content-missing' ? turn.codes.length : 0;
   return (
     <Stack gap={4} align="flex-start">
-      <Text size="sm">{t(count + unconfirmed + untilConfirmed === 0 ? 'missing.none' : 'missing.explained')}</Text>
+      <Text size="sm">{t(count + withoutContent + unconfirmed + untilConfirmed === 0 ? 'missing.none' : 'missing.explained')}</Text>
       {count > 0 && (
         <CaseLink caseRef={caseRef} tab="review" section="missing">
           {t('missing.safeguards', { count })}
+        </CaseLink>
+      )}
+      {withoutContent > 0 && (
+        <CaseLink caseRef={caseRef} tab="documents">
+          {t('missing.content', { count: withoutContent })}
         </CaseLink>
       )}
       {unconfirmed > 0 && (

@@ -209,7 +209,7 @@ const contentTurn = (kinds: readonly string[]): Turn =>
   turn(
     'content-missing',
     kinds.every((kind) => kind === 'EV-34') ? 'senior-officer' : 'officer',
-    `A forced return needs the text of these documents: ${kinds.join(', ')}. Write each one here, or attach its file.`,
+    `A forced return needs the text of these documents: ${kinds.join(', ')}. Attach their files, or write them in the console.`,
     kinds,
   );
 

@@ -32,7 +32,8 @@ export const REFUSALS = {
   'way-not-reviewed': {
     slug: 'way-not-reviewed',
     status: 409,
-    detail: 'The journey includes a location that the risk review did not cover. Revise the destination or transit countries first.',
+    detail:
+      'The journey includes a location that the risk review did not cover. Give the region of arrival, or revise the destination or transit countries first.',
   },
   'unfit-to-travel': {
     slug: 'unfit-to-travel',
