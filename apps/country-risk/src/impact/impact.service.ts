@@ -168,11 +168,11 @@ class Comparison {
   }
 
   of({ country, region, routeCrisis, authority, input, state }: OpenReturn): Compared {
-    const current = JSON.parse(withState(input, state)) as ReviewCase;
-    const newState = this.states?.get(authority);
+    const caseWith = (applied: string | null): ReviewCase => JSON.parse(withState(input, applied)) as ReviewCase;
+    const [current, newState] = [caseWith(state), this.states?.get(authority)];
     const sides = [
       { rulebook: this.inForce, review: current },
-      { rulebook: this.candidate, review: newState === undefined ? current : { ...current, state: newState } },
+      { rulebook: this.candidate, review: newState === undefined ? current : caseWith(newState) },
     ];
     const profile = this.current.get(country ?? '') ?? UNKNOWN_DESTINATION;
     const by = sides.map(({ rulebook, review }) => {

@@ -180,6 +180,7 @@ export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: strin
     review.facts.isChild ?? null,
     review.travelWindow === null,
     rulebookFor(rulebook, review.state) === rulebook ? null : review.state,
+    ...(review.isStateSetLater === true ? ['state set later'] : []),
     statesOf(evidence, review.evidence, rulebook),
     findingsIn(review.evidence),
     relevantDates(review, rulebook, ends),

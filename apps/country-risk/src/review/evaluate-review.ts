@@ -48,6 +48,8 @@ export interface Review {
   /** Every safeguard of the rulebook, once. */
   readonly safeguards: readonly ReviewedSafeguard[];
   readonly child: boolean;
+  /** Copied from the case. */
+  readonly isStateSetLater?: boolean;
   /** The first day on which the review is no longer valid. */
   readonly endsOn: string;
   readonly trace: {
@@ -159,6 +161,7 @@ export function evaluateReview(review: ReviewCase, destination: DestinationReadi
     counts,
     safeguards: both.map(([reviewed]) => reviewed),
     child: involvesChild(review, rulebook),
+    ...(review.isStateSetLater === true && { isStateSetLater: true }),
     endsOn: endOfValidity(relied, [destination.changesOn, afterPeriod], rulebook.content.reading.review.validDays, today),
     trace: {
       factors: counted,

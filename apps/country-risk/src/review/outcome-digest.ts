@@ -1,15 +1,25 @@
-import { LATER_SAFEGUARDS } from '@safeguard/contracts';
+import { LATER_SAFEGUARDS, STATE_SAFEGUARD_CODE } from '@safeguard/contracts';
 import type { Decision } from '@safeguard/rules';
 import { digestOf } from '../rulebook/canonical.js';
 import type { Review } from './evaluate-review.js';
+
+/** Safeguards that were added to an overlay after its release. */
+const LATER_STATE_SAFEGUARDS: readonly string[] = ['SG-DE-01', 'SG-DE-02', 'SG-DE-03'];
+
+const isAddedLater = (code: string, isStateSetLater: boolean): boolean =>
+  LATER_SAFEGUARDS.includes(code) || LATER_STATE_SAFEGUARDS.includes(code) || (isStateSetLater && STATE_SAFEGUARD_CODE.test(code));
 
 /**
  * Computes a digest of what an approval covers: the levels, the safeguards with their status, and the residuals
  * (docs/concepts/lifecycle.md#states). Dates are excluded, and lists use the rulebook's order, so equal outcomes give equal bytes. A
  * safeguard that was added later is omitted where it does not apply, so that adding it suspends no unrelated approval.
  */
-export function outcomeDigest({ levels, safeguards }: Pick<Review, 'levels' | 'safeguards'>): string {
-  const listed = safeguards.filter(({ code, status }) => status !== 'not-applicable' || !LATER_SAFEGUARDS.includes(code));
+export function outcomeDigest({
+  levels,
+  safeguards,
+  isStateSetLater = false,
+}: Pick<Review, 'levels' | 'safeguards' | 'isStateSetLater'>): string {
+  const listed = safeguards.filter(({ code, status }) => status !== 'not-applicable' || !isAddedLater(code, isStateSetLater));
   return digestOf(
     JSON.stringify([
       [levels.individual, levels.destination, levels.overall],

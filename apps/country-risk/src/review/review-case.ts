@@ -9,6 +9,8 @@ export interface ReviewCase {
   readonly persons: readonly CodedPerson[];
   /** The ISO 3166-1 code of the State whose authority plans the return, which selects the overlay. Absent if unknown. */
   readonly state?: string;
+  /** True if the State was set or corrected after these facts were received. An approval may then predate the overlay. */
+  readonly isStateSetLater?: true;
 }
 
 /** A return's destination and transit countries. */
@@ -38,7 +40,8 @@ export function reviewCaseOf(message: FactsOnRecord, state?: string): ReviewCase
 
 /** Returns a stored input with the State that a review applies. With null, the input keeps the State under which it was received. */
 export function withState(input: string, state: string | null): string {
-  return state === null || input.endsWith(`"state":"${state}"}`) ? input : JSON.stringify({ ...(JSON.parse(input) as ReviewCase), state });
+  if (state === null || input.endsWith(`"state":"${state}"}`)) return input;
+  return JSON.stringify({ ...(JSON.parse(input) as ReviewCase), state, isStateSetLater: true });
 }
 
 /** Serialises a case canonically. Facts are sorted by name. Records and persons keep their order, with their fields in a fixed order. */

@@ -57,3 +57,20 @@ test('later reviews keep the State until it is corrected, and every review repla
   expect([statusOf(corrected, 'SG-IT-01'), statusOf(corrected, 'SG-DE-01')]).toEqual([undefined, 'open']);
   expect(await service.app.get(ReplayService).replayAll(() => undefined)).toEqual({ replayed: 6, different: 0, generalised: 0 });
 });
+
+test.each(['IT', 'DE'])('setting the State %s keeps the outcome of a voluntary return, and so its approval', async (state) => {
+  const authority = `authority-${state.toLowerCase()}`;
+  const [before] = await service.submit([onRecord({ authority })]);
+  await restartWith({ [authority]: state });
+  await service.drain();
+  const after = await service.reviewOf(before!.caseRef, ({ version }) => version === 2);
+  expect(statusOf(after, `SG-${state}-01`)).toBe('not-applicable');
+  expect(after.outcomeDigest).toBe(before!.outcomeDigest);
+  expect((await service.app.get(ReplayService).replayAll(() => undefined)).different).toBe(0);
+});
+
+test('the German overlay keeps the outcome of a voluntary return whose State was already known', async () => {
+  const [german, core] = await service.submit([onRecord({ authority: 'authority-de' }), onRecord({ authority: 'authority-south' })]);
+  expect(statusOf(german, 'SG-DE-01')).toBe('not-applicable');
+  expect(german!.outcomeDigest).toBe(core!.outcomeDigest);
+});
