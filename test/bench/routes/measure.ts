@@ -1,10 +1,10 @@
-import { dayOf } from '@safeguard/contracts';
 import { approve, lengthen, retractApproval } from './long-cases.js';
 import type { LongCases } from './long-cases.js';
 import { writeNewCases } from './new-cases.js';
 import { isExport } from './ranking.js';
 import { findReads } from './reads.js';
 import type { Given, Read } from './reads.js';
+import { timeSignIn } from './sign-in.js';
 import { timed, TimedApi } from './timed-api.js';
 import type { Timings } from './timed-api.js';
 
@@ -15,15 +15,14 @@ interface System {
   readonly issuer: string;
 }
 
-function givenValues(api: TimedApi, caseRefs: readonly string[]): Given {
-  const today = dayOf(new Date());
-  const [year, month] = [today.slice(0, 4), today.slice(0, 7)];
+function givenValues(api: TimedApi, caseRefs: readonly string[]): Given['values'] {
+  const lastYear = String(new Date().getUTCFullYear() - 1);
   const [user, other] = [[api.userIdOf('olga.officer')], [api.userIdOf('omar.officer')]];
   return {
     ...{ caseRef: caseRefs, user, one: user, other, userId: [api.userIdOf('rita.representative')], language: ['en'] },
-    ...{ year: [year], month: [month], quarter: [`${String(Number(year) - 1)}-Q1`], code: ['NG', 'SG-01'] },
+    ...{ year: [lastYear], quarter: [`${lastYear}-Q1`], code: ['NG', 'SG-01'] },
     // The audit log's first entry.
-    ...{ entry: ['0'], from: ['1'], path: ['0/000.p/1'] },
+    ...{ from: ['1'], path: ['0/000.p/1'] },
   };
 }
 
@@ -40,17 +39,19 @@ export async function timeWrites(system: System, long: LongCases, rounds: number
   return caseRefs;
 }
 
-export function readsOf(system: System, caseRefs: readonly string[]): ReturnType<typeof findReads> {
+export function readsOf(system: System, caseRefs: readonly string[], paths: readonly string[]): ReturnType<typeof findReads> {
   const api = new TimedApi(system, new Map());
-  return findReads(api, givenValues(api, caseRefs));
+  return findReads(api, { values: givenValues(api, caseRefs), paths });
 }
 
 /** Takes the operations in turns, so that a busy moment does not fall on all calls of one. The first round only warms up. */
 export async function timeReads(system: System, reads: readonly Read[], rounds: number, timings: Timings): Promise<void> {
   for (let round = 0; round <= rounds; round += 1) {
     const api = new TimedApi(system, timings);
+    const kept: Timings = round === 0 ? new Map() : timings;
+    await timeSignIn(system.address, kept);
     for (const user of new Set(reads.map((read) => read.user))) await api.bearer(user);
     for (const { name, user, path } of reads.filter((read) => round <= EXPORT_ROUNDS || !isExport(read.name)))
-      await timed(round === 0 ? new Map<string, number[]>() : timings, name, () => api.read(user, path));
+      await timed(kept, name, () => api.read(user, path));
   }
 }

@@ -28,12 +28,16 @@ export async function namelessCase(api: PublicApi): Promise<string> {
   return newCase(api, ({ goal }) => goal === 'ready-for-decision', number);
 }
 
+export async function newReferral(api: PublicApi): Promise<string> {
+  const referral = { ...FORCED_LABOUR, identity: { names: [{ full: newName() }] }, encounteredAt: new Date().toISOString() };
+  return (await api.post<{ referralId: string }>('fiona.responder', '/api/referrals', referral, randomUUID())).referralId;
+}
+
 /** Registers, assesses, signs, confirms support, approves, stops, refuses and refers. Returns the assessed case and the refused one. */
 export async function writeNewCases(api: PublicApi): Promise<string[]> {
   const assessed = await newCase(api, ({ isAssessed }) => isAssessed === true);
   await newCase(api, ({ goal }) => goal === 'suspended');
   const refused = await newCase(api, ({ goal }) => goal === 'refused');
-  const referral = { ...FORCED_LABOUR, identity: { names: [{ full: newName() }] }, encounteredAt: new Date().toISOString() };
-  await api.post('fiona.responder', '/api/referrals', referral, randomUUID());
+  await newReferral(api);
   return [assessed, refused];
 }

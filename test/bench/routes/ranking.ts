@@ -4,7 +4,8 @@ const TARGETS = { p95Ms: 300, growth: 10, pageGrowth: 2 };
 const WORST = 10;
 /** Exports have no time limit. Like writes and figures, they may grow with the data. */
 export const isExport = (name: string): boolean => /export|workbook|template|decision-record$/.test(name);
-const WHOLE = /^(?!GET)|statistics|figures|overview|counts/;
+/** The warning signs cover a month's evidence, and a proposed publisher shows its impact on every open return. */
+const WHOLE = /^(?!GET)|statistics|figures|overview|counts|signs|\{publisherId\}/;
 
 const p95Of = (times: readonly number[]): number => times.toSorted((a, b) => a - b)[Math.ceil(0.95 * times.length) - 1] ?? NaN;
 

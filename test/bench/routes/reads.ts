@@ -3,6 +3,8 @@ import { DEMO_USERS, POLICY } from '@safeguard/identity';
 import type { DemoUserName } from '@safeguard/identity';
 import { OPERATIONS, sampleOf } from '../../security/operations.js';
 import type { Operation } from '../../security/operations.js';
+import { SIGN_IN_OPERATIONS } from './sign-in.js';
+import { operationAt } from './timed-api.js';
 import type { TimedApi } from './timed-api.js';
 
 /** A call of a read operation that succeeds. */
@@ -13,8 +15,13 @@ export interface Read {
   readonly answer: string;
 }
 
-/** Values to try for parameters that no answer names, by the parameter's name. */
-export type Given = Readonly<Record<string, readonly string[]>>;
+/** What the benchmark cannot find in earlier answers. */
+export interface Given {
+  /** Values to try, by the parameter's name. */
+  readonly values: Readonly<Record<string, readonly string[]>>;
+  /** Complete paths, which replace the search for their operations' parameters. */
+  readonly paths: readonly string[];
+}
 
 const MAX_VALUES = 2;
 /** The first data protection officer belongs to no authority, and so has no cases. */
@@ -39,17 +46,23 @@ function valuesAfter(parent: string, name: string, earlier: readonly Read[]): st
   return [];
 }
 
-function pathsOf({ path, parameters }: Operation, given: Given, earlier: readonly Read[]): string[] {
+function searchedPaths(path: string, { values }: Given, earlier: readonly Read[]): string[] {
   let paths = [''];
   for (const segment of path.split('/').slice(1)) {
     const [, name] = /^\{(\w+)\}$/.exec(segment) ?? [];
     paths = paths.flatMap((parent) =>
-      (name === undefined ? [segment] : (given[name] ?? valuesAfter(parent, name, earlier))).map((value) => `${parent}/${value}`),
+      (name === undefined ? [segment] : (values[name] ?? valuesAfter(parent, name, earlier))).map((value) => `${parent}/${value}`),
     );
   }
-  const query = parameters
+  return paths;
+}
+
+function pathsOf(operation: Operation, given: Given, earlier: readonly Read[]): string[] {
+  const known = given.paths.filter((path) => operationAt('get', path) === operation.name);
+  const paths = known.length > 0 ? known : searchedPaths(operation.path, given, earlier);
+  const query = operation.parameters
     .filter((parameter) => parameter.in === 'query' && parameter.required === true)
-    .map(({ name, schema = {} }): [string, string] => [name, given[name]?.[0] ?? String(sampleOf(schema, {}, name))]);
+    .map(({ name, schema = {} }): [string, string] => [name, given.values[name]?.[0] ?? String(sampleOf(schema, {}, name))]);
   return paths.map((each) => (query.length === 0 ? each : `${each}?${new URLSearchParams(query).toString()}`));
 }
 
@@ -57,7 +70,8 @@ function pathsOf({ path, parameters }: Operation, given: Given, earlier: readonl
 export async function findReads(api: TimedApi, given: Given): Promise<{ reads: Read[]; missed: Map<string, string> }> {
   const [earlier, reads, missed] = [[] as Read[], [] as Read[], new Map<string, string>()];
   const depth = ({ path }: Operation): number => 100 * path.split('{').length + path.split('/').length;
-  for (const operation of OPERATIONS.filter(({ method }) => method === 'get').sort((a, b) => depth(a) - depth(b))) {
+  const operations = OPERATIONS.filter(({ method, name }) => method === 'get' && !SIGN_IN_OPERATIONS.some((each) => each === name));
+  for (const operation of operations.toSorted((a, b) => depth(a) - depth(b))) {
     const { name } = operation;
     let reason = 'no id found';
     const found: Read[] = [];

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import type { DemoUserName } from '@safeguard/identity';
 import { PublicApi } from '../../../apps/demonstration/src/public-api.client.js';
 import { OPERATIONS } from '../../security/operations.js';
@@ -12,7 +13,7 @@ export async function timed<T>(timings: Timings, name: string, call: () => Promi
   return result;
 }
 
-function operationAt(method: string, address: string): string {
+export function operationAt(method: string, address: string): string {
   const [path = ''] = address.split('?');
   const matching = OPERATIONS.filter((each) => each.method === method && RegExp(`^${each.path.replace(/\{\w+\}/g, '[^/]+')}$`).test(path));
   return (matching.find((each) => each.path === path) ?? matching[0])?.name ?? path;
@@ -39,6 +40,14 @@ export class TimedApi extends PublicApi {
 
   override upload(user: DemoUserName, path: string, name: string, body: string): Promise<void> {
     return this.time(user, operationAt('post', path), () => super.upload(user, path, name, body));
+  }
+
+  /** Posts a file of any type, without timing it. */
+  async send(user: DemoUserName, path: string, type: string, body: string): Promise<Readonly<Record<string, string>>> {
+    const headers = { authorization: await this.bearer(user), 'content-type': type, 'idempotency-key': randomUUID() };
+    const response = await fetch(this.address + path, { method: 'POST', headers, body });
+    if (!response.ok) throw new Error(`${path} answered ${String(response.status)} ${await response.text()}`);
+    return (await response.json()) as Record<string, string>;
   }
 
   /** Reads any kind of content. Throws unless the answer is a success. */
