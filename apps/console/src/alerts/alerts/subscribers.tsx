@@ -1,6 +1,7 @@
 import { List, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -11,6 +12,7 @@ export function Subscribers() {
   const { t } = useTranslation('alerts');
   const found = api.useInfiniteQuery('get', '/api/subscriptions/subscribers', { params: { query: { limit: 200 } } }, BY_CURSOR);
   useAllPages(found);
+  const nameOf = useAccountName();
   const items = found.data?.pages.flatMap((page) => page.items).sort((a, b) => a.userId.localeCompare(b.userId)) ?? [];
   const remove = api.useMutation('post', '/api/subscriptions/subscribers/removal');
   return (
@@ -23,7 +25,7 @@ export function Subscribers() {
             </Title>
             <List spacing="xs" style={{ overflowWrap: 'anywhere' }}>
               {items.map(({ account, userId, addresses }) => {
-                const who = [userId.slice(userId.indexOf('|') + 1), ...addresses].join(' · ');
+                const who = [nameOf(userId), ...addresses].join(' · ');
                 return (
                   <List.Item key={account}>
                     <bdi>{who}</bdi>
