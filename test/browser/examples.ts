@@ -229,6 +229,18 @@ export async function signedOnce(system: TestSystem): Promise<string> {
   return caseRef;
 }
 
+/** Returns a request that a liaison has confirmed for a partner without an account. */
+async function confirmedByLiaison(system: TestSystem): Promise<string> {
+  const facts = { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['en'] } as const;
+  const { id } = await requestFor(system, await registerCase(system, baselineCase(system, { facts })), 'leo.liaison');
+  const sql = 'SELECT partner_id AS id, services FROM offer WHERE support_request_id = $1 AND by_liaison';
+  const [offer] = await system.rows<{ id: string; services: string[] }>('reintegration-partner', sql, [id]);
+  const onBehalf = { partnerId: offer?.id, saidBy: 'Head of house', channel: 'phone', numberCalled: '+995 32 000000' };
+  const confirmation = { coversFrom: dayFrom(system, 21), coversTo: dayFrom(system, 23), services: offer?.services, onBehalf };
+  bodyOrThrow(await system.send('leo.liaison', 'post', `/api/support-requests/${id}/confirmation`, confirmation));
+  return id;
+}
+
 /** Creates rare states for the full run, such as an objection between two signatures and an ended country event. */
 export async function rareExamples(system: TestSystem): Promise<Examples> {
   const caseRef = await signedOnce(system);
@@ -239,7 +251,7 @@ export async function rareExamples(system: TestSystem): Promise<Examples> {
   for (const analyst of ['ana.analyst', 'anton.analyst'] as const)
     bodyOrThrow(await system.send(analyst, 'post', `/api/country-events/${eventId}/end`, { reason: 'Invented: nothing happened there.' }));
   await failingWebhook(system);
-  return { proposed: caseRef };
+  return { proposed: caseRef, relayed: await confirmedByLiaison(system) };
 }
 
 /** Creates the demonstration's referrals, a return that one of them puts on hold, and a draft. */

@@ -16,7 +16,7 @@ const INJECTED_SELECTOR =
 const CODES = new Set(
   `accounts officer deputy responsible userId onBehalfOf key code codes relation ageBand gender country fromCountry toCountry toRegion regions region premises place currency
    destinationCountry destinationRegion destinationAdmission travelFitness bestInterestsOutcome childHeard state dimension noteId evidenceIds persons
-   safeguards addedServices returns language languages timeZone departsZone arrivesZone departsLocal arrivesLocal cursor
+   safeguard safeguards addedServices returns language languages timeZone departsZone arrivesZone departsLocal arrivesLocal cursor
    about applies met condition nonce referenceEnd dated until questions organisation line
    kind step body mechanism recipient sheetVersion limitationDate birthDate nationalities countries excludedPlaces
    countryColumn yearColumn filterColumn account localCurrency`.split(/\s+/),
@@ -51,8 +51,8 @@ const FREE_TEXT: ReadonlySet<string> = new Set([
 /** The free-text fields that received a payload in at least one response. */
 const injectedFields = new Set<string>();
 
-/** This field is returned only to API clients that send it. The console sends `filters`. */
-const NOT_IN_CONSOLE = 'filterValue';
+/** `filterValue` is returned only to API clients that send it, and in responses, `issuer` is a code. */
+const NOT_IN_CONSOLE = ['filterValue', 'issuer'];
 
 /** Lists the free-text response fields that never received a payload, so their escaping is untested. */
 export function fieldsNeverInjected(): string[] {
@@ -60,7 +60,7 @@ export function fieldsNeverInjected(): string[] {
     ...OPERATIONS.flatMap(({ answers }) => answers.flatMap((answer) => freeTextFieldsOf(answer))),
     ...RESPONSE_ONLY_FIELDS,
   ]);
-  return [...FREE_TEXT].filter((name) => returnedFields.has(name) && name !== NOT_IN_CONSOLE && !injectedFields.has(name));
+  return [...FREE_TEXT].filter((name) => returnedFields.has(name) && !NOT_IN_CONSOLE.includes(name) && !injectedFields.has(name));
 }
 
 const GENERATED_VALUE = /^(?:\d{4}-\d\d-\d\d|[0-9a-f-]{36}$|[A-Z]{2}(?:-\w+)*$|\d+$)/;

@@ -174,7 +174,7 @@ export const ROLE_VARIANTS: typeof SCREENS = [
   ['konrad.counsellor', { 'case-of-counsellor': '/returns/:caseRef', 'referral-assistance': '/referrals/:referral/assistance' }],
   ['gabor.guardian', { 'case-of-guardian': '/returns/:caseRef' }],
   ['ida.identifier', { 'case-of-identifier': '/returns/:caseRef' }],
-  ['leo.liaison', { 'request-of-liaison': '/requests/:onBehalf' }],
+  ['leo.liaison', { 'request-of-liaison': '/requests/:onBehalf', 'confirmed-by-liaison': '/requests/:relayed' }],
   ['casper.caseworker', { 'request-of-caseworker': '/requests/:promised', 'to-do-of-caseworker': '/requests', plan: '/plans/:decided' }],
   ['selim.senior', { 'case-to-sign': '/returns/:proposed/check' }],
   ['ada.auditor', { 'record-of-auditor': '/record' }],

@@ -97,15 +97,15 @@ async function referralRecords(api: TimedApi): Promise<string[]> {
 }
 
 /** A shelter confirms assistance, and may then read the person's contact details. */
-async function assistance(api: TimedApi): Promise<string[]> {
+async function assistance(api: TimedApi, { pools }: FreshSystem): Promise<string[]> {
   const path = `/api/referrals/${await newReferral(api)}`;
   await post(api, IDENTIFIER, `${path}/invitations`, { userId: api.userIdOf(COUNSELLOR), role: 'counsellor' });
   await post(api, COUNSELLOR, `${path}/consents`, { code: 'CN-02', given: true });
   const period = { from: day(1), until: day(7) };
   const { recordId = '' } = await post(api, COUNSELLOR, `${path}/assistance`, { ...period, region: 'GE-TB', services: ['SV-23'] });
-  const offered = async (): Promise<Ids | undefined> =>
-    (await api.get<{ items: Ids[] }>(PARTNER, `/api/support-requests?caseRef=${recordId}`)).items[0];
-  const { supportRequestId = '' } = await until(offered, PATIENCE_MS, 'the request for assistance');
+  const sql = 'SELECT support_request_id AS id FROM offer WHERE case_ref = $1';
+  const offered = async (): Promise<string | undefined> => (await pools.reintegration_partner.query<Ids>(sql, [recordId])).rows[0]?.['id'];
+  const supportRequestId = await until(offered, PATIENCE_MS, 'the request for assistance');
   const confirmation = { coversFrom: period.from, coversTo: period.until, services: ['SV-23'] };
   await post(api, PARTNER, `/api/support-requests/${supportRequestId}/confirmation`, confirmation);
   return [`${path}/invitations`, `/api/assistance/${recordId}/contact`];
@@ -184,7 +184,7 @@ export async function createExtraRecords(system: FreshSystem, long: LongCases): 
     ...(await caseRecords(api, system)),
     ...(await receipt(api, long)),
     ...(await referralRecords(api)),
-    ...(await assistance(api)),
+    ...(await assistance(api, system)),
     ...(await countryRecords(api)),
     ...(await imports(api)),
     ...(await documentSample(api)),

@@ -106,6 +106,8 @@ export function importJourneys(scene: () => Scene): void {
   inFullRun('the saved mapping is used for the next file, on a narrow right-to-left screen', async () => {
     const first = await scene().consoles.signIn('oskar.officer', '/imports');
     await first.getByLabel(textOf('imports:source')).fill('south');
+    // Choosing a file takes the focus. Until then, the last import's source and its encoding apply.
+    await first.getByLabel(textOf('imports:source')).blur();
     await chooseRegister(first);
     await mapUnknownColumn(first);
     await first.getByRole('button', { name: textOf('imports:read') }).click();
