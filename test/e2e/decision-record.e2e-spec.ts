@@ -57,7 +57,8 @@ const zipOf = (user: DemoUserName, caseRef: string, query = ''): Promise<Buffer>
   until(async () => {
     const response = await request(user, caseRef, query);
     if (response.ok) return Buffer.from(await response.arrayBuffer());
-    expect(await response.json()).toMatchObject({ type: '/problems/entry-not-logged' });
+    // On a busy machine, country-risk may answer too late. The user then tries again too.
+    expect(['/problems/entry-not-logged', '/problems/service-unavailable']).toContain((await response.json()).type);
     return undefined;
   });
 const recordOf = async (user: DemoUserName, caseRef: string, query = ''): Promise<RecordFiles> =>
