@@ -137,7 +137,13 @@ describe.each(RELEASES)('data stored by release $version', ({ format, reviewCoun
         ...{ state: 'suspended', facts: view.facts, evidence: view.evidence, turn: { about: 'content-missing' } },
         approval: { suspensionCause: { codes: ['G-15'], documents: ['EV-01', 'EV-02'] } },
       });
+      const flaggedTasks = async () => {
+        const { body } = await system.get('olga.officer', `/api/returns/${caseRef}/tasks`);
+        return body.items.flatMap(({ id, status }) => (status === 'attention' ? [id] : []));
+      };
+      expect(await flaggedTasks()).toEqual(['risk', 'safety-plan']);
       await attachFile(system, caseRef);
+      expect(await flaggedTasks()).toEqual([]);
       expect((await act(cases.forced, 'reconfirmation', { reasons: 'The files are attached and unchanged.' })).body.state).toBe('approved');
     });
     testComplaints(installation);

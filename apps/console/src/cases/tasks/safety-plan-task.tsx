@@ -14,7 +14,7 @@ export function SafetyPlanTask(props: ComponentProps<typeof TaskForm>) {
   const plan = task.parts.find((part) => holds(part, 'EV-02'));
   const others = task.parts.filter((part) => part !== plan);
   const isLast = others.every(({ document }) => document === null || document.state === 'on-file');
-  const lacksContent = planned.reasons.includes('G-15') && planned.reasons.includes('EV-02');
+  const lacksContent = task.status !== 'done' && planned.reasons.includes('G-15') && planned.reasons.includes('EV-02');
   return (
     <>
       <Button variant="default" w="fit-content" onClick={() => setAttaching(!isAttaching)}>

@@ -13,6 +13,8 @@ export interface TaskFile extends Situation {
   readonly state: ReturnState;
   readonly revision: number;
   readonly reasons: readonly string[];
+  /** The evidence kinds that hold up a forced return because they have neither text nor a file (G-15). */
+  readonly missingContent: readonly string[];
   /** The records that count for the present plan. */
   readonly evidence: readonly EvidenceRecord[];
   /** Every record that was not retracted, with the revision that added it. */

@@ -87,7 +87,7 @@ function partOf(part: PartRule, file: TaskFile, review: TaskFile['review']): Tas
   if (!allMatch(part.when, values) || (part.whenAny !== undefined && !anyMatches(part.whenAny, values))) return [];
   const applying = applyingTo(part, review);
   // A finished part remains on the list, even if its document made the safeguard inapplicable.
-  const wasFiled = file.filed.some(({ kind }) => kindsOf([part]).includes(kind) && !USUAL_KINDS.includes(kind));
+  const wasFiled = kindsOf([part]).some((kind) => !USUAL_KINDS.includes(kind) && file.filed.some((each) => each.kind === kind));
   if (part.ifApplicable !== undefined && applying.length === 0 && !wasFiled) return [];
   const questions = questionsOf(part, file);
   const document = documentOf(part, file, applying);
@@ -104,11 +104,8 @@ function partOf(part: PartRule, file: TaskFile, review: TaskFile['review']): Tas
 
 const isFilledIn = ({ parts }: Pick<TaskView, 'parts'>): boolean => parts.every(({ done }) => done);
 
-/** Whether a record of the task blocks a forced return because it has neither text nor a file (G-15). */
-const lacksContent = ({ parts }: Pick<TaskView, 'parts'>, { state, reasons }: TaskFile): boolean =>
-  state === 'blocked' &&
-  reasons.includes('G-15') &&
-  parts.some(({ document }) => document?.records.some(({ kind }) => reasons.includes(kind)));
+const lacksContent = ({ parts }: Pick<TaskView, 'parts'>, { missingContent }: TaskFile): boolean =>
+  parts.some(({ document }) => document?.records.some(({ kind }) => missingContent.includes(kind)));
 
 function statusOf(task: Omit<TaskView, 'status'>, file: TaskFile): TaskStatus {
   const { parts, waitsFor, notBefore, openSafeguards: open } = task;

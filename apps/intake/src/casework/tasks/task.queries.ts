@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { TaskFile } from './task-file.js';
 
-export type TaskContext = Pick<TaskFile, 'state' | 'revision' | 'reasons' | 'asked' | 'requested' | 'review'> & {
+export type TaskContext = Pick<TaskFile, 'state' | 'revision' | 'reasons' | 'missingContent' | 'asked' | 'requested' | 'review'> & {
   readonly returnId: string;
 };
 
@@ -9,6 +9,10 @@ export type TaskContext = Pick<TaskFile, 'state' | 'revision' | 'reasons' | 'ask
 export function loadTaskContexts(tx: Tx, returnIds: readonly string[], now: Date): Promise<TaskContext[]> {
   return tx.query<TaskContext[]>(
     `SELECT p.return_id AS "returnId", p.state, p.revision, p.state_reasons AS reasons,
+            -- A suspension keeps its reasons after they are resolved.
+            CASE WHEN 'G-15' = ANY (p.state_reasons)
+                 THEN ARRAY(SELECT unnest(kinds_without_content(p.return_id)) INTERSECT SELECT unnest(p.state_reasons))
+                 ELSE '{}' END AS "missingContent",
             ARRAY(SELECT DISTINCT f.fact FROM act a CROSS JOIN LATERAL jsonb_array_elements_text(a.payload -> 'asked') f (fact)
                    WHERE a.return_id = p.return_id AND a.kind = 'record-unknown' AND NOT EXISTS (
                      SELECT FROM act c WHERE c.return_id = a.return_id AND c.recorded_at > a.recorded_at AND c.payload -> 'changed' ? f.fact)) AS asked,

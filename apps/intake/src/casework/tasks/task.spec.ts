@@ -104,7 +104,7 @@ describe('the task list', () => {
     const evidence = baselineEvidence(day(), ['EV-06', 'EV-25']);
     return {
       facts: { ...baselineFacts(BASICS), ageBand: '30-59', isChild: 'no', dependentChildren: 'no', timeToDecide: 'yes', ...facts },
-      ...{ persons: [], travelWindow: baselineWindow(day()), today: day(), evidence, asked: [], requested: [], review },
+      ...{ persons: [], travelWindow: baselineWindow(day()), today: day(), evidence, asked: [], requested: [], missingContent: [], review },
       ...{ state: 'blocked', revision: 3, reasons: review?.safeguards.open.map(({ code }) => code) ?? [] },
       filed: evidence.map(({ kind }) => ({ kind, revision: 2 })),
     };
@@ -146,7 +146,7 @@ describe('the task list', () => {
   });
 
   test('flags a task whose record lacks the content that a forced return needs', () => {
-    expect(unfinished({ ...complete(reviewed(3)), state: 'blocked', reasons: ['G-15', 'EV-01'] })).toEqual(['risk attention']);
+    expect(unfinished({ ...complete(reviewed(3)), state: 'blocked', missingContent: ['EV-01'] })).toEqual(['risk attention']);
   });
 
   test('reopens an outdated safety plan while the new risk assessment is awaited', () => {
