@@ -33,6 +33,7 @@ function useIssuers(planned: PlannedReturn) {
     const named = [listed?.label, organisation === listed?.name ? undefined : organisation, name]
       .filter((part) => typeof part === 'string')
       .join(', ');
+    if (named === '' && planned.evidence.some((each) => each.evidenceId === evidenceId && each.written)) return ` · ${whoOf(role)}`;
     return ` · ${whoOf(role)}: ${named === '' ? t('documents.issuer-unnamed') : named}`;
   };
   const excludedPartners = partners.filter(({ isOut, isThere }) => isOut && isThere);
