@@ -39,6 +39,7 @@ export class ExportLabels {
   private readonly shared: ReadonlyMap<string, string>;
   private readonly countries: Intl.DisplayNames;
   private readonly languageName: (code: string) => string;
+  private readonly timeFormats = new Map<'long' | 'short' | undefined, Intl.DateTimeFormat>();
 
   constructor(private readonly language: PersonLanguage) {
     this.own = stringsBeside(import.meta.url, language);
@@ -73,9 +74,11 @@ export class ExportLabels {
   /** Formats a day or time for the language, and returns undefined for any other text. Local times have no zone. */
   ofTime(text: string): string | undefined {
     if (!DAY.test(text) && !TIME.test(text)) return undefined;
-    const style = DAY.test(text) ? {} : ({ timeStyle: HAS_ZONE.test(text) ? 'long' : 'short' } as const);
+    const style = DAY.test(text) ? undefined : HAS_ZONE.test(text) ? 'long' : 'short';
     const at = new Date(DAY.test(text) || HAS_ZONE.test(text) ? text : `${text}Z`);
     if (Number.isNaN(at.getTime())) return undefined;
-    return new Intl.DateTimeFormat(dateLocaleOf(this.language), { dateStyle: 'long', ...style, timeZone: 'UTC' }).format(at);
+    const create = (): Intl.DateTimeFormat =>
+      new Intl.DateTimeFormat(dateLocaleOf(this.language), { dateStyle: 'long', timeStyle: style, timeZone: 'UTC' });
+    return this.timeFormats.getOrInsertComputed(style, create).format(at);
   }
 }

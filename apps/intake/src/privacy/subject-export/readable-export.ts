@@ -88,8 +88,8 @@ class RecordPage {
   }
 
   /** Formats a field that holds minor units. An amount whose unit is uncertain stays as it was stored. */
-  private amountIn({ currency, decimals, ...fields }: Fields, name: string): string | undefined {
-    const amount = fields[name];
+  private amountIn(fields: Fields, name: string): string | undefined {
+    const { currency, decimals, [name]: amount } = fields;
     if (!name.startsWith('amount') || typeof amount !== 'number' || typeof currency !== 'string') return undefined;
     return unitsOf(currency).decimals === decimals ? this.words.ofAmount(amount, currency) : undefined;
   }

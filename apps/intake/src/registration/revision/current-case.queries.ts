@@ -96,7 +96,9 @@ const CURRENT = `
                    'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date),
                    'foundAmong', CASE WHEN e.outcome = 'adverse' THEN filed.persons END)
                  ORDER BY e.revision, e.evidence_id)
-            FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
+            -- OFFSET 0 makes this a lookup. A join would compare every record with every revision.
+            FROM evidence e LEFT JOIN LATERAL (SELECT r.persons, r.recorded_at FROM return_revision r
+                                                WHERE r.return_id = e.return_id AND r.revision = e.revision OFFSET 0) filed ON true
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
          ${HISTORY}, ARRAY(${FORMERLY_KNOWN_FACTS}) AS once_known,

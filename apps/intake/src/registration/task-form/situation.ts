@@ -27,11 +27,17 @@ function isNational({ facts, persons }: Situation): boolean {
   return admission === 'national' || (Array.isArray(facts.nationalities) && facts.nationalities.includes(facts.destinationCountry));
 }
 
+/** A task list asks for the same values hundreds of times, and a page of returns has fifty task lists. */
+const computedValues = new WeakMap<Situation, Map<CodedPerson | undefined, Values>>();
+
 /**
  * Returns the return's facts in the form that conditions evaluate. If `person` is given, that person's values replace the family-wide
  * values.
  */
-export function valuesOf(situation: Situation, person?: CodedPerson): Values {
+export const valuesOf = (situation: Situation, person?: CodedPerson): Values =>
+  computedValues.getOrInsertComputed(situation, () => new Map()).getOrInsertComputed(person, () => computeValues(situation, person));
+
+function computeValues(situation: Situation, person: CodedPerson | undefined): Values {
   const { facts, persons } = situation;
   const own = person === undefined ? [] : Object.entries(person).filter(([name]) => OWN_FACTS.includes(name));
   return {
