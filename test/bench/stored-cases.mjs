@@ -7,8 +7,8 @@ const TABLES = `
    WHERE table_schema = 'public' AND table_type = 'BASE TABLE' AND is_generated = 'NEVER' AND is_identity = 'NO'
    GROUP BY table_name HAVING bool_or(column_name IN ('return_id', 'case_ref'))`;
 
-/** Identifiers of things that all cases share. */
-const SHARED = /partner_id$|^(place|service|offering|programme)_id$/;
+/** Identifiers of things that all cases share, and digests that are stored as UUIDs. */
+const SHARED = /partner_id$|^(place|service|offering|programme)_id$|^(scheme|signature)$/;
 
 /** Copy `n` replaces the first and last digits of each UUID, so its rows still refer to each other and sort before the real ones. */
 const copiedId = (id) => `(lpad(to_hex(n), 8, '0') || substr(${id}::text, 9, 20) || lpad(to_hex(n), 8, '0'))`;

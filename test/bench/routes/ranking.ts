@@ -27,7 +27,9 @@ export function printRanking(usual: Timings, large: Timings): boolean {
     const worst = rows.toSorted((a, b) => b[by] - a[by]).slice(0, WORST);
     console.log([title, ...worst.map(({ line }) => line)].join('\n'));
   }
-  const holding = rows.filter(({ holds }) => holds).length;
-  console.log(`${String(holding)} of ${String(rows.length)} timed operations meet their targets`);
-  return holding === rows.length;
+  const missed = rows.filter(({ holds }) => !holds).map(({ line }) => line);
+  console.log(
+    [`${String(rows.length - missed.length)} of ${String(rows.length)} timed operations meet their targets`, ...missed].join('\n'),
+  );
+  return missed.length === 0;
 }
