@@ -1,4 +1,4 @@
-import { isPersonLanguage, organisationLabel } from '@safeguard/contracts';
+import { isPersonLanguage, minorUnitsIn, organisationLabel } from '@safeguard/contracts';
 import { renderPage, html, Html } from '@safeguard/pages';
 import type { PersonLanguage } from '@safeguard/contracts';
 import { unitsOf } from '../../referral/justice/amount-check.js';
@@ -12,7 +12,7 @@ const HIDDEN_FIELDS: ReadonlySet<string> = new Set([
   ...['last', 'lift', 'named', 'nextStep', 'profileVersion', 'questions', 'residual', 'returns', 'serves', 'source', 'sources', 'step'],
   ...['stopped', 'stops', 'title', 'turn', 'version', 'weight', 'arrivesAt', 'arrivesZone', 'departsAt', 'departsZone'],
   ...['answeredByPaper', 'outcomeDigest', 'refusedRevision', 'repeated', 'revived', 'rulebookDigest', 'traceDigest', 'unsaid', 'wordsLost'],
-  ...['alerted', 'clears', 'dropped', 'invalidSheet', 'obstacles', 'replaced', 'decimals'],
+  ...['alerted', 'clears', 'dropped', 'invalidSheet', 'obstacles', 'replaced', 'decimals', 'awaitsBasis', 'bar', 'unassessed'],
 ]);
 const ORGANISATION_FIELDS = ['organisation', 'authority'];
 /** Extracts the fact or evidence kind from a rule expression such as `maybe(threatsReceived)` or `ev(EV-01)`. */
@@ -87,11 +87,12 @@ class RecordPage {
     </table>`;
   }
 
-  /** Formats a field that holds minor units. An amount whose unit is uncertain stays as it was stored. */
+  /** Formats minor units, or major units given as text. An amount whose unit is uncertain stays as it was stored. */
   private amountIn(fields: Fields, name: string): string | undefined {
     const { currency, decimals, [name]: amount } = fields;
-    if (!name.startsWith('amount') || typeof amount !== 'number' || typeof currency !== 'string') return undefined;
-    return unitsOf(currency).decimals === decimals ? this.words.ofAmount(amount, currency) : undefined;
+    if (!name.startsWith('amount') || typeof currency !== 'string') return undefined;
+    if (typeof amount === 'string') return this.words.ofAmount(Math.round(Number(amount) * minorUnitsIn(currency)), currency);
+    return typeof amount === 'number' && unitsOf(currency).decimals === decimals ? this.words.ofAmount(amount, currency) : undefined;
   }
 
   private text(key: string): string {
