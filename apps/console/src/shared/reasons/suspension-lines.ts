@@ -26,6 +26,8 @@ export function useSuspensionCause(): (cause: SuspensionCause) => string[] {
         ...codes.map((code) => t('cause.rule', { code, title: nameOf(code) })),
         ...(country === null ? [] : [t('cause.destination-risk', about)]),
       ];
+    // In the past tense, because the cause is still shown after the files have been attached.
+    if (codes.includes('G-15') && documents.length > 0) return [...levels, t('cause.content-missing', about)];
     const event = kind === 'other' ? [] : [kind === 'moratorium' && country === null ? t('authority') : t(`cause.${kind}`, about)];
     return [
       ...new Set([

@@ -147,7 +147,7 @@ export interface ChangesAfterApproval {
   readonly isDestinationLevelChanged?: boolean;
   /** The overall risk level, if the first different review changed it. */
   readonly level?: { readonly before: string; readonly after: string };
-  /** The safeguards whose result changed, if that review was the first under a new rulebook. */
+  /** The safeguards whose result changed, if that review was the first under a new rulebook or another State. */
   readonly changedRules?: readonly string[];
   /** The organisation whose support confirmation ended. */
   readonly partner?: string;

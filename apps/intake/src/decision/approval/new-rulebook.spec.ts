@@ -29,6 +29,12 @@ test('a suspension by a new rulebook names the rule, on the case and in its aler
   expect(causeInReasons((await intake.alert('AL-07', file)).reasons)).toMatchObject(cause);
 });
 
+test('a suspension after a change of the authority’s State names the national rule', async () => {
+  const compact = { ...safeguards(), met: [...safeguards().met, 'SG-DE-01'] };
+  const { approval } = await approvedAndReviewed({ ...BLOCKED, compact });
+  expect(approval.suspensionCause).toMatchObject({ kind: 'rulebook-changed', codes: ['SG-DE-01'] });
+});
+
 test('a later event is not blamed on a rulebook that had left the result unchanged', async () => {
   const { approval } = await approvedAndReviewed(NEW_RULEBOOK, { ...NEW_RULEBOOK, ...BLOCKED });
   expect(approval.suspensionCause).toMatchObject({ kind: 'destination-advisory' });

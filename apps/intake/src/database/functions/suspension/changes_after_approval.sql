@@ -52,7 +52,12 @@ BEGIN
   END IF;
   -- Compared with the review just before it: an earlier change of the rulebook left the result as it was.
   SELECT r.* INTO previous FROM public.risk_review r WHERE r.return_id = a.return_id AND r.version < later.version ORDER BY r.version DESC LIMIT 1;
-  IF later.rulebook_digest <> previous.rulebook_digest THEN
+  -- Another State has the same rulebook, but its review lists other national safeguards.
+  IF later.rulebook_digest <> previous.rulebook_digest OR later.review_id IS NOT NULL AND EXISTS (
+    SELECT FROM jsonb_path_query(jsonb_build_array(previous.safeguards, later.safeguards), '$[*].*[*]') listed
+    GROUP BY coalesce(listed ->> 'code', listed #>> '{}')
+    HAVING count(*) = 1
+  ) THEN
     changes := changes || jsonb_build_object('changedRules', public.changed_safeguards(previous.safeguards, later.safeguards));
   END IF;
   SELECT v.*
