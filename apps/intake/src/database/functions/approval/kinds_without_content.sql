@@ -9,30 +9,41 @@ DECLARE
       JOIN public.return_revision v USING (return_id, revision)
     WHERE p.return_id = of_return
   );
-  valid CONSTANT public.evidence[] := ARRAY(
-    SELECT e
+  valid public.evidence;
+  with_content public.evidence[] := '{}';
+  without_content public.evidence[] := '{}';
+BEGIN
+  -- Every snapshot of a reviewed case calls this function, so each record's content is looked up only once.
+  FOR valid IN
+    SELECT e.*
     FROM public.evidence e
     WHERE e.return_id = of_return
       AND e.kind IN ('EV-01', 'EV-02', 'EV-34', 'EV-11', 'EV-12', 'EV-17', 'EV-18')
       AND e.outcome = 'favourable'
       AND coalesce(e.valid_until >= last_day, true)
       AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = of_return AND x.evidence_id = e.evidence_id)
-  );
-BEGIN
+  LOOP
+    IF public.has_content(valid) THEN
+      with_content := with_content || valid;
+    ELSIF coalesce(valid.revision <= up_to, true) THEN
+      without_content := without_content || valid;
+    END IF;
+  END LOOP;
+  IF cardinality(without_content) = 0 THEN
+    RETURN '{}';
+  END IF;
   RETURN ARRAY(
     SELECT DISTINCT u.kind
-    FROM unnest(valid) u
+    FROM unnest(without_content) u
       LEFT JOIN LATERAL unnest(public.persons_concerned(u)) n (person_ref) ON true
       LEFT JOIN LATERAL unnest(u.safeguards) s (code) ON true
-    WHERE NOT public.has_content(u)
-      AND coalesce(u.revision <= up_to, true)
-      AND NOT EXISTS (SELECT FROM public.person x WHERE x.person_ref = n.person_ref AND x.left_at IS NOT NULL)
+    -- With NOT EXISTS, the planner would read all persons.
+    WHERE (SELECT x.left_at FROM public.person x WHERE x.person_ref = n.person_ref) IS NULL
       AND (s.code IS NULL OR ((public.current_review(of_return)).safeguards -> 'na' ? s.code) IS NOT TRUE)
       AND NOT EXISTS (
-        SELECT FROM unnest(valid) c
+        SELECT FROM unnest(with_content) c
         WHERE c.kind = u.kind
           AND c.revision >= u.revision
-          AND public.has_content(c)
           AND coalesce(n.person_ref = ANY (public.persons_concerned(c)), true)
           AND (s.code IS NULL OR s.code = ANY (c.safeguards))
       )
