@@ -73,9 +73,11 @@ test('regions, organisations and amounts are written as people read them', async
   for (const words of ['Authority north', 'Tbilisi', '€9,000.00']) expect(page).toContain(words);
 });
 
-test('a plan’s payment shows its amount in the currency, and why it has no receipt', async () => {
-  const page = await pageOf({ payments: [{ amount: '1200.50', currency: 'EUR', explanation: 'Paid in cash' }] });
-  expect(page.replace(/(<[^>]*>)+/g, '|')).toContain('|Amount|€1,200.50|Currency|EUR|Reason|Paid in cash|');
+test('a plan’s goals and payments have their own labels, and amounts show their currency', async () => {
+  const payments = [{ amount: '1200.50', currency: 'EUR', explanation: 'Paid in cash' }];
+  const text = (await pageOf({ goals: [{ category: 'health' }], payments })).replace(/(<[^>]*>)+/g, '|');
+  expect(text).toContain('|Area|Health|');
+  expect(text).toContain('|Amount|€1,200.50|Currency|EUR|Why there is no receipt|Paid in cash|');
 });
 
 test.each(PERSON_LANGUAGES)('%s: a speaker gets the whole page in that language and its direction', async (language) => {
