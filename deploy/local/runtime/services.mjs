@@ -77,7 +77,7 @@ export function brokerAccounts(adminUrl, passwords) {
 }
 
 /**
- * How every process of the mesh is run. A service idles at 165 MB with Node's defaults and at 120 to 128 MB with these:
+ * How every process of the mesh is run. These settings lower a service's idle memory (see docs/performance.md):
  * a young generation of 8 MB a space instead of 16, and no source maps kept in memory (swc's output reads well enough).
  * Without the second, glibc keeps an arena of memory for each thread; without the third, what V8's compiler needed for a moment (27 MB
  * at the gateway's first request). Whoever has more work than memory sets NODE_OPTIONS.
