@@ -467,16 +467,19 @@ describe('the gateway', () => {
     await limited.close();
   });
 
-  test('the person’s page accepts valid codes from a rate-limited address, serves unknown codes last and hides the address', async () => {
+  test('the person’s page accepts valid codes from a rate-limited address, delays unknown codes and hides the address', async () => {
     const app = await startGateway({ GATEWAY_OPEN_RATE_PER_MINUTE: '1' });
-    const answers: string[] = [];
-    const send = async (text: string): Promise<void> => {
+    const send = async (text: string) => {
+      const sentAt = performance.now();
       const answer = await http(app).post('/api/info').send({ text });
-      answers.push(`${String(answer.status)} ${answer.text}`);
+      return { answer: `${String(answer.status)} ${answer.text}`, waitedMs: performance.now() - sentAt };
     };
-    await Promise.all([...Array.from({ length: 20 }, () => 'unknown'), 'valid'].map(send));
+    const [unknown, valid] = await Promise.all([Promise.all(Array.from({ length: 20 }, () => send('unknown'))), send('valid')]);
     await app.close();
-    expect(answers).toEqual(['200 <p>undefined</p>', ...Array.from({ length: 20 }, () => '404 <p>undefined</p>')]);
+    expect(valid.answer).toBe('200 <p>undefined</p>');
+    expect(new Set(unknown.map(({ answer }) => answer))).toEqual(new Set(['404 <p>undefined</p>']));
+    // Only a lower bound holds on a busy machine, where the order of the answers is arbitrary.
+    expect(Math.min(...unknown.map(({ waitedMs }) => waitedMs))).toBeGreaterThan(900);
   });
 
   test('serves many gate checks at once to a rate-limited address, and accepts an overlong stop request', async () => {
