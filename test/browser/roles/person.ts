@@ -47,9 +47,9 @@ export function personJourneys(scene: () => Scene): void {
     await senior.getByRole('button', { name: textOf('case:stop.end') }).click();
     await senior.getByRole('heading', { name: textOf('case:stop.lifted-title') }).waitFor();
 
-    // A printout is printed whole or not at all.
+    // A printout is printed whole or not at all. The console is reloaded, because the case page has cached the assessment.
     await senior.route('**/assessment', (route) => route.fulfill({ status: 404, json: { type: '/problems/not-found', status: 404 } }));
-    await show(senior, `/returns/${caseRef}/assessment/guide`);
+    await senior.goto(new URL(`/returns/${caseRef}/assessment/guide`, system.address).href);
     await senior.getByRole('alert').first().waitFor();
     expect(await senior.getByRole('button', { name: textOf('assessment:print') }).count()).toBe(0);
     await senior.emulateMedia({ media: 'print' });
