@@ -12,3 +12,4 @@ BEGIN
     SELECT w.g ->> 'code', 'residual', w.g ->> 'effect', w.g -> 'residual' FROM jsonb_array_elements(safeguards -> 'residual') w (g);
 END $$;
 REVOKE ALL ON FUNCTION listed_safeguards FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION listed_safeguards TO intake_acts;

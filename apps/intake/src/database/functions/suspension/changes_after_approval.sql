@@ -54,9 +54,9 @@ BEGIN
   SELECT r.* INTO previous FROM public.risk_review r WHERE r.return_id = a.return_id AND r.version < later.version ORDER BY r.version DESC LIMIT 1;
   -- Another State has the same rulebook, but its review lists other national safeguards.
   IF later.rulebook_digest <> previous.rulebook_digest OR later.review_id IS NOT NULL AND EXISTS (
-    SELECT FROM jsonb_path_query(jsonb_build_array(previous.safeguards, later.safeguards), '$[*].*[*]') listed
-    GROUP BY coalesce(listed ->> 'code', listed #>> '{}')
-    HAVING count(*) = 1
+    SELECT FROM public.listed_safeguards(previous.safeguards) b
+      FULL JOIN public.listed_safeguards(later.safeguards) n USING (code)
+    WHERE b.code IS NULL OR n.code IS NULL
   ) THEN
     changes := changes || jsonb_build_object('changedRules', public.changed_safeguards(previous.safeguards, later.safeguards));
   END IF;
