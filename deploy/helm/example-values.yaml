@@ -1,7 +1,7 @@
 # Copy this file and replace its values. return-safeguard/values.yaml explains each one.
 image:
   repository: registry.example.org/return-safeguard
-  tag: 0.4.0-1
+  tag: 0.5.0-1
 
 host: safeguard.example.org
 issuerHost: accounts.safeguard.example.org

@@ -105,7 +105,7 @@ export function asyncApiDocument(): Schema {
     asyncapi: '3.0.0',
     info: {
       title: 'Return safeguard: messages between the services',
-      version: '0.4.0',
+      version: '0.5.0',
       description:
         'Payloads carry only pseudonymous references, and no class A personal data. Messages are delivered at least once and in ' +
         'any order. Use revisions and versions to find the latest.',
