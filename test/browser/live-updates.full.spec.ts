@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core';
 import { baselineCase, caseOf, dayFrom, createReadyCase, requestFor, uniqueIdentity, recordEarlyRemoval } from '../e2e/cases.js';
 import { accessibilityViolations, ConsoleInBrowser, show } from './browser.js';
 import { textOf } from './interactions.js';
+import { chooseOtherAction } from './roles/support.js';
 import { legsTo } from './support-cases.js';
 import { nextStep, openTab } from './case-tabs.js';
 
@@ -133,6 +134,7 @@ describe('live updates of an open page', () => {
     const reads = `SELECT FROM audit_entry WHERE subject = $1 AND action = 'handover.read' AND detail ->> 'outcome' = 'read'`;
     expect(await system.rows('intake', reads, [caseRef])).toHaveLength(1);
 
+    await chooseOtherAction(page, 'Emergency access to identity');
     const emergency = page.getByRole('button', { name: 'Emergency access to identity' });
     await emergency.click();
     await page.getByLabel('What is the emergency, and why can it not wait?').fill('We hear that somebody is looking for her.');
@@ -210,10 +212,7 @@ describe('live updates of an open page', () => {
     await page.clock.fastForward(15_000);
     const notice = page.getByText(textOf('app:not-live'));
     await notice.waitFor();
-    await page
-      .getByText(/This return (was|has been) stopped\./)
-      .first()
-      .waitFor();
+    await page.getByRole('region', { name: 'This return is stopped' }).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.unroute('**/api/alerts/stream');
     await page.clock.fastForward(10_000);
@@ -245,10 +244,7 @@ describe('live updates of an open page', () => {
       return last.evaluate<boolean>("'hasRung' in globalThis");
     });
     await hide(first, false);
-    await first
-      .getByText(/This return (was|has been) stopped\./)
-      .first()
-      .waitFor();
+    await first.getByRole('region', { name: 'This return is stopped' }).waitFor();
     await first.context().close();
   });
 
@@ -351,7 +347,7 @@ describe('live updates of an open page', () => {
       await alter(`**/api/returns/${caseRef}`, { objections: [{ ...lodged, grounds: null, outcome: null, stands: true }] });
       await fail('**/api/support-requests?*');
       await fail('**/api/risk-reviews/*/ways');
-      const confirmedHelp = page.getByRole('table').getByText('Confirmed', { exact: true });
+      const confirmedHelp = page.locator('[aria-labelledby=support]').getByText('Confirmed', { exact: true });
       await show(page, `/returns/${caseRef}`);
       await textFor('case:stop.unreadable').waitFor();
       await openTab(page, 'support');

@@ -80,7 +80,7 @@ describe('from registration to follow-up', () => {
       if (isOnPhone) expect(await accessibilityViolations(page)).toEqual([]);
     };
     const caseRef = await (isOnPhone ? completeDraft : registerByKeyboard)(page, label);
-    await shownStatus(page, 'awaiting-support').waitFor();
+    await shownStatus(page, 'awaiting-support', language).waitFor();
     await giveContent(system, caseRef);
     if (isOnPhone) {
       // The age band must read 0-11, not 11-0, in right-to-left text.
@@ -91,7 +91,7 @@ describe('from registration to follow-up', () => {
     await expectAccessible();
 
     await confirmSupport(caseRef);
-    await shownStatus(page, 'ready-for-decision').waitFor();
+    await shownStatus(page, 'ready-for-decision', language).waitFor();
     const follow = async (step: string): Promise<void> => {
       await nextStep(page)
         .getByText(label(`case-page:go.${step}`))
@@ -107,7 +107,7 @@ describe('from registration to follow-up', () => {
       await input.write(answers, 'The partner looks for a home and for work with her, and has begun.');
     await input.write(label('case:decision.reasons'), `${APPROVE.reasons} ${HOSTILE}`);
     await input.press(label('case:decision.send'));
-    await shownStatus(page, 'approved').waitFor();
+    await shownStatus(page, 'approved', language).waitFor();
     await expectAccessible();
 
     await follow('notify');
@@ -401,7 +401,7 @@ describe('from registration to follow-up', () => {
     await consoles.closeAllPages();
     const phone = await consoles.at('carla.coordinator', '/requests', DISPLAY_MODE);
     await until(() => phone.evaluate("caches.open('console').then((files) => files.match('/')).then(Boolean)"));
-    await phone.locator('li a[href^="/follow-ups/"]').first().click();
+    await phone.locator('a[href^="/follow-ups/"]').first().click();
     await phone.getByLabel(term('contact.call')).check();
     await until(async () => (await storedDataOf(phone)) !== '[]');
     await phone.reload();
