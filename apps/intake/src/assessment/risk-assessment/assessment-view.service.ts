@@ -8,7 +8,7 @@ import { Clock, Problem } from '@safeguard/platform';
 import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { codedCases } from '../../registration/revision/case-file.service.js';
 import type { TaskFile } from '../../casework/tasks/task-file.js';
-import { loadTaskFiles } from '../../casework/tasks/task-files.service.js';
+import { taskFilesOf } from '../../casework/tasks/task-files.service.js';
 import { mayBeForced } from '../../person/facts/reported-risks.js';
 import { formOf, riskQuestions } from './assessment-form.js';
 import { AssessmentStore } from './assessment-store.service.js';
@@ -55,7 +55,8 @@ export class AssessmentViewService {
   async read(caller: Caller, caseRef: string): Promise<AssessmentView> {
     const { file, roles, versions, dangers, decryptSigned, decryptDraft } = await this.transactions.run(caller, async (tx) => {
       const { returnId, roles: onCase } = await this.requireReader(tx, caller, caseRef);
-      const taskFile = (await loadTaskFiles(tx, [returnId], this.clock.now())).get(returnId);
+      const cases = await codedCases(tx, [returnId]);
+      const taskFile = (await taskFilesOf(tx, cases, this.clock.now())).get(returnId);
       if (taskFile === undefined) throw new Problem('not-submitted', 409, 'This case is a draft. Submit it first.');
       const rows = await versionRows(tx, returnId);
       const current = rows.find(({ retracted }) => !retracted);
@@ -63,7 +64,7 @@ export class AssessmentViewService {
         file: taskFile,
         roles: onCase,
         versions: rows,
-        dangers: current && (await codedCases(tx, [returnId])).get(returnId)?.newDangers,
+        dangers: current && cases.get(returnId)?.newDangers,
         decryptSigned: current && (await this.store.loadVersion(tx, returnId, current, onCase.includes('monitor'))),
         decryptDraft: onCase.includes('assessor') ? await this.loadDraft(tx, returnId, taskFile) : undefined,
       };

@@ -1,5 +1,4 @@
 import { caseNumberDigits, isUuid } from '@safeguard/contracts';
-import type { CodedPerson, Facts, ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { plainText } from '@safeguard/values';
 import { ABORTED_DEPARTURE } from '../../travel/departure/aborted-departure-sql.js';
@@ -7,21 +6,10 @@ import { CONSENT_CODES } from '../../person/consent-facts.js';
 import type { ConsentNote } from '../../person/consent-facts.js';
 import { sameCountry } from '../../registration/consent/same-country-sql.js';
 import type { LinkedCase } from '../../registration/linked-cases/linked-case.js';
-import type { Doubt } from '../../registration/evidence/consent-doubts.js';
-import type { MadeForPlan } from '../../registration/evidence/evidence-scope.js';
 import { PRESENT_ACTING_OFFICER, ACTING_OFFICER } from './list-filter.js';
-import type { NewDanger } from '../../registration/evidence/new-risks.js';
 import { principalSince, revisedAt } from '../../case/state/principal-since-sql.js';
-import {
-  DOUBTS_SO_FAR,
-  JOIN_VALUES_ENTERED_IN_ERROR,
-  EVIDENCE_SCOPE,
-  NEW_DANGERS,
-} from '../../registration/evidence/revision-history-sql.js';
 import type { TurnAbout } from '../../case/state/whose-turn.js';
 import type { NextStep } from '../../case/state/your-turn.js';
-import { FILLED_CONTENT } from '../../registration/referral-fill/filled-sql.js';
-import type { FilledContent } from '../../registration/referral-fill/filled.js';
 
 /** Records that this account viewed the case, so that only later events are shown to the account as new. */
 export async function recordView(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {
@@ -92,24 +80,13 @@ export async function findByTokens(
   return { candidates: rows.filter((row) => row.sealed !== null), partial: rows.length === MAX_CANDIDATES };
 }
 
-export interface EvidenceView {
+/** What the case page shows of an evidence record besides its coded parts. */
+interface EvidenceDetail {
   readonly evidenceId: string;
-  readonly revision: number;
-  readonly kind: string;
-  readonly outcome: string;
-  readonly basis: string;
-  readonly issuerRole: string;
-  readonly validFrom: string;
-  readonly validUntil: string | null;
-  readonly safeguards: readonly string[] | null;
-  readonly persons: readonly string[] | null;
   /** The document's reference, encrypted, in base64. */
   readonly document: string | null;
-  readonly issuer: string | null;
   readonly verified: boolean;
-  readonly hasReference: boolean;
   readonly isWritten: boolean;
-  readonly isCited: boolean;
   readonly recordedAt: string;
 }
 
@@ -126,24 +103,13 @@ interface StoredObjection {
 }
 
 export interface DetailRow {
-  readonly facts: Facts;
-  readonly filled: FilledContent | null;
-  readonly newDangers: readonly NewDanger[];
-  readonly doubts: readonly Doubt[];
-  readonly persons: readonly CodedPerson[];
-  readonly addedServices: readonly ServiceCode[];
-  readonly excludedPlaces: readonly string[];
-  readonly windowEarliest: string | null;
-  readonly windowLatest: string | null;
-  readonly additive: boolean;
-  readonly recordedAt: Date;
   readonly registeredAt: Date;
   readonly responsibleOfficer: string | null;
   readonly deputy: string | null;
   readonly deputyFrom: string | null;
   readonly deputyUntil: string | null;
   readonly team: string | null;
-  readonly evidence: readonly (EvidenceView & MadeForPlan)[] | null;
+  readonly evidenceDetails: readonly EvidenceDetail[] | null;
   readonly references: readonly { readonly system: string; readonly number: string }[] | null;
   readonly hasWaitingChanges: boolean;
   readonly hints: readonly { readonly fact: string; readonly says: string; readonly column: string }[] | null;
@@ -201,21 +167,15 @@ const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
    WHERE n.return_id = $1 AND s.at IS NOT NULL AND (n.left_at IS NULL OR s.status <> 'of-former-entry')
      AND coalesce(current_setting('app.roles', true), '') NOT LIKE '%partner-%' ORDER BY n.person_ref) c)`;
 
-/** Loads the details of the current revision that the case snapshot does not contain. */
+/** Loads the details of the current revision that neither the case snapshot nor the stored case contains. */
 export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | undefined> {
   const rows = await tx.query<DetailRow[]>(
-    `SELECT v.facts, v.persons, v.added_services AS "addedServices", v.excluded_places AS "excludedPlaces",
-            v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest", v.additive, v.recorded_at AS "recordedAt",
-            p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
-            p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${ABORTED_DEPARTURE}) AS "cutShort", ${NEW_DANGERS} AS "newDangers",
-            ${DOUBTS_SO_FAR} AS doubts, ${FILLED_CONTENT} AS filled,
-            (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
-                      'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
-                      'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,
-                      'verified', has_content(e), 'hasReference', e.document IS NOT NULL, 'isWritten', e.is_written, 'isCited', e.is_cited IS TRUE,
-                      'recordedAt', a.recorded_at, ${EVIDENCE_SCOPE}) ORDER BY e.kind, e.valid_from, e.evidence_id)
+    `SELECT p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
+            p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${ABORTED_DEPARTURE}) AS "cutShort",
+            (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'document', e.document, 'verified', has_content(e),
+                      'isWritten', e.is_written, 'recordedAt', a.recorded_at) ORDER BY e.kind, e.valid_from, e.evidence_id)
                FROM evidence e JOIN act a ON a.act_id = e.act_id WHERE e.return_id = p.return_id
-                AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
+                AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS "evidenceDetails",
             (SELECT json_agg(json_build_object('system', x.system, 'number', x.number) ORDER BY x.system, x.number)
                FROM external_reference x WHERE x.return_id = p.return_id) AS "references",
             (SELECT json_agg(json_build_object('fact', h.fact, 'says', h.says, 'column', h.source_column) ORDER BY h.fact)
@@ -240,7 +200,7 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
                         AND NOT EXISTS (SELECT FROM act c WHERE c.return_id = a.return_id AND c.recorded_at > a.recorded_at AND c.payload -> 'changed' ? f.fact)
                       ORDER BY f.fact, a.recorded_at DESC) q) AS asked,
             ${CONSENTS} AS consents
-       FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision ${JOIN_VALUES_ENTERED_IN_ERROR}
+       FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       WHERE p.return_id = $1`,
     [returnId],
   );

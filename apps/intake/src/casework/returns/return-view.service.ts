@@ -23,7 +23,10 @@ import type { DerivedCase } from '../../case/state/case-state.service.js';
 import { outdatedEvidence } from '../../registration/evidence/evidence-on-file.js';
 import { isForPlan } from '../../registration/evidence/evidence-scope.js';
 import { filledFacts, referralOwnedFacts } from '../../registration/referral-fill/filled.js';
-import { loadTaskFiles } from '../tasks/task-files.service.js';
+import { codedCases } from '../../registration/revision/case-file.service.js';
+import type { StoredCase } from '../../registration/revision/current-case.queries.js';
+import type { TaskFile } from '../tasks/task-file.js';
+import { taskFilesOf } from '../tasks/task-files.service.js';
 import { progressOf } from '../tasks/task-list.js';
 import { statusOf } from './case-status.js';
 import { openSafeguardsView } from './open-safeguards-view.js';
@@ -34,10 +37,9 @@ import type { DerivedState } from '../../case/state/return-state.js';
 import type { EvidenceRecordView, IdentityView, ReturnView } from './return-view.dto.js';
 import { recordView, loadDetail, loadFamilyAdults, loadEncrypted, nextStepActors } from './return-view.queries.js';
 import { liftedStopsOf, stopViews } from './stop-view.service.js';
-import type { DetailRow, EvidenceView } from './return-view.queries.js';
+import type { DetailRow } from './return-view.queries.js';
 import { retractableByExternalUser } from '../../registration/revision/retraction-rules.service.js';
 import { suspensionCauseFor } from './suspension-cause-view.service.js';
-import { windowOf } from './travel-window.js';
 import { consentTurn, GOING_AHEAD, taskTurn, whoseTurn } from '../../case/state/whose-turn.js';
 import type { Turn } from '../../case/state/whose-turn.js';
 import { isTurnOf } from '../../case/state/your-turn.js';
@@ -45,6 +47,9 @@ import { stageOf } from './stage.js';
 
 const iso = (at: Date): string => at.toISOString();
 const bytes = (text: string): Buffer => Buffer.from(text, 'base64');
+
+/** Undefined for a draft, and for a reader who may not see the case's revisions. */
+type Detail = (StoredCase & DetailRow) | undefined;
 
 /** A subject access export contains the data visible to the data protection officer, who also handles these requests. */
 const EXPORT_ROLES: readonly Role[] = ['dpo'];
@@ -68,7 +73,9 @@ export class ReturnViewService {
       const now = this.clock.now();
       const derived = deriveState(snapshot, now);
       const step = whoseTurn(snapshot, derived, now);
-      const { status, progress, turn } = await situationOf(tx, { snapshot, derived }, step, now);
+      const cases = await codedCases(tx, [found.returnId]);
+      const file = (await taskFilesOf(tx, cases, now)).get(found.returnId);
+      const { status, progress, turn } = await situationOf(tx, { snapshot, derived }, file, step, now);
       const next = { turnOf: turn.whose, ...(await nextStepActors(tx, found.returnId, step.about, caller.userId)) };
       const yourTurn = isTurnOf({ userId: caller.userId, roles: found.roles }, next);
       const haltsForOthers = await holdsBarredTo(tx, snapshot, caller.userId);
@@ -85,7 +92,9 @@ export class ReturnViewService {
       // Reads the change tokens before the data that they cover. Relatives' cases are not locked, and no token may be newer than the data
       // shown.
       const marks = isOwn ? await changeTokensOf(tx, snapshot, { state: derived.state, stops, reader: caller.userId }) : [];
-      const detail = await loadDetail(tx, found.returnId);
+      const stored = cases.get(found.returnId);
+      const row = await loadDetail(tx, found.returnId);
+      const detail = stored && row && { ...stored, ...row };
       await recordView(tx, found.returnId, caller.userId, now);
       const auditEntry = { action: 'return.read', caller, subject: caseRef, detail: { purpose: purposeOf(found.roles) } };
       await recordAudit(tx, auditEntry, now);
@@ -93,7 +102,7 @@ export class ReturnViewService {
       const lodged = (detail?.objections ?? []).map(({ actId }) => actId);
       const retractable = await retractableBy(tx, caller, found, lodged);
       const grounds = isShown('timeline.reasons-of-decisions', roles) ? (detail?.objections ?? []) : [];
-      const records = isShown('return.evidence-document', roles) ? (detail?.evidence ?? []) : [];
+      const records = isShown('return.evidence-document', roles) ? (detail?.evidenceDetails ?? []) : [];
       const written = [...grounds, ...records.map(({ evidenceId, document }) => ({ actId: evidenceId, sealed: document }))];
       const sealed = written.map(({ actId, sealed: text }) => ({ actId, sealed: text === null ? null : bytes(text) }));
       const mayFileEvidence = !isOwn && rolesFor('return.evidence').some((role) => roles.includes(role));
@@ -179,7 +188,7 @@ export class ReturnViewService {
 function view(
   snapshot: CaseSnapshot,
   derived: DerivedState,
-  detail: DetailRow | undefined,
+  detail: Detail,
   texts: ReadonlyMap<string, ActText>,
   { roles, retractable }: { readonly roles: readonly Role[]; readonly retractable: readonly string[] },
 ): Omit<
@@ -201,7 +210,6 @@ function view(
   const facts = detail?.facts ?? {};
   const seesAll = isShown('return.all-facts', roles);
   const { review, supportRequest, afterRefusal: since } = snapshot;
-  const travelWindow = detail === undefined ? null : windowOf(detail.windowEarliest, detail.windowLatest);
   return {
     caseRef: snapshot.caseRef,
     caseNumber: caseNumberOf(snapshot.caseRef),
@@ -225,7 +233,7 @@ function view(
     submittedAt: snapshot.submittedAt === null ? null : iso(snapshot.submittedAt),
     halts: [...new Set(snapshot.halts)],
     openSafeguards: openSafeguardsView(snapshot, derived, facts),
-    travelWindow,
+    travelWindow: detail?.travelWindow ?? null,
     facts: seesAll ? facts : visibleFacts(facts, roles),
     ...fromReferralView(detail, (name) => seesAll || isFactVisibleTo(name, roles)),
     asked: (detail?.asked ?? []).filter(({ fact }) => seesAll || isFactVisibleTo(fact, roles)),
@@ -260,11 +268,11 @@ function view(
 async function situationOf(
   tx: Tx,
   { snapshot, derived }: DerivedCase,
+  file: TaskFile | undefined,
   step: Turn,
   now: Date,
 ): Promise<Pick<ReturnView, 'status' | 'progress' | 'turn'>> {
   const [consent] = GOING_AHEAD.includes(step.about) ? await consentObstacles(tx, snapshot, now) : [];
-  const file = (await loadTaskFiles(tx, [snapshot.returnId], now)).get(snapshot.returnId);
   const progress = progressOf(file);
   const activeHolds = [...snapshot.halts, ...(activeObjections(snapshot).length > 0 ? ['G-07'] : [])];
   const status = statusOf({ ...derived, file, progress, activeHolds, turnAbout: step.about, consentObstacles: consent?.about ?? [] });
@@ -274,8 +282,8 @@ async function situationOf(
   return { status, progress, turn: task === undefined || isBarred ? step : taskTurn(snapshot, task, now) };
 }
 
-function fromReferralView(detail: DetailRow | undefined, isVisible: (fact: string) => boolean): Pick<ReturnView, 'fromReferral'> {
-  if (detail?.filled == null) return {};
+function fromReferralView(detail: Detail, isVisible: (fact: string) => boolean): Pick<ReturnView, 'fromReferral'> {
+  if (detail?.filled === undefined) return {};
   const { filled, facts } = detail;
   const names = { facts: filledFacts(filled, facts).filter(isVisible), kept: referralOwnedFacts(filled, facts).filter(isVisible) };
   return { fromReferral: { ...names, evidenceIds: filled.evidenceIds } };
@@ -324,42 +332,33 @@ function responsibleOf(detail: DetailRow): ReturnView['responsible'] {
   return { officer, team, deputy: deputy === null ? null : { user: deputy, from: deputyFrom, until: deputyUntil } };
 }
 
-function evidenceViews(detail: DetailRow, texts: ReadonlyMap<string, ActText>): EvidenceRecordView[] {
-  const records = (detail.evidence ?? []).map((each) => ({
-    ...each,
-    filed: { revision: each.revision, on: dayOf(new Date(each.recordedAt)) },
-  }));
-  const window = windowOf(detail.windowEarliest, detail.windowLatest);
-  const forPlan = records.filter((evidenceRecord) => isForPlan(evidenceRecord, window, detail.facts));
-  const outdated = outdatedEvidence(forPlan, detail, window);
-  return records.map((evidenceRecord) =>
-    evidenceView(
-      evidenceRecord,
-      texts.get(evidenceRecord.evidenceId)?.document ?? null,
-      forPlan.includes(evidenceRecord) && !outdated.includes(evidenceRecord),
-    ),
-  );
-}
-
 /** The issuer's name is encrypted and is read separately. */
-function evidenceView(record: EvidenceView, document: string | null, counts: boolean): EvidenceRecordView {
-  const { evidenceId, revision, kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons, recordedAt } = record;
-  return {
-    evidenceId,
-    revision,
-    kind,
-    outcome,
-    basis,
-    issuerRole,
-    validFrom,
-    validUntil,
-    safeguards,
-    persons,
-    recordedAt,
-    document,
-    counts,
-    verified: record.verified,
-    referenceOnly: record.hasReference && !record.verified,
-    written: record.isWritten,
-  };
+function evidenceViews(detail: NonNullable<Detail>, texts: ReadonlyMap<string, ActText>): EvidenceRecordView[] {
+  const { evidence, travelWindow, facts } = detail;
+  const forPlan = evidence.filter((record) => isForPlan(record, travelWindow, facts));
+  const counting = new Set(forPlan).difference(new Set(outdatedEvidence(forPlan, detail, travelWindow)));
+  const records = new Map(evidence.map((record) => [record.evidenceId, record]));
+  return (detail.evidenceDetails ?? []).flatMap(({ evidenceId, document, verified, isWritten, recordedAt }) => {
+    const record = records.get(evidenceId);
+    if (record === undefined) return [];
+    const { filed, kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards = null, persons = null } = record;
+    return {
+      evidenceId,
+      revision: filed?.revision ?? 0,
+      kind,
+      outcome,
+      basis,
+      issuerRole,
+      validFrom,
+      validUntil,
+      safeguards,
+      persons,
+      recordedAt,
+      document: texts.get(evidenceId)?.document ?? null,
+      counts: counting.has(record),
+      verified,
+      referenceOnly: document !== null && !verified,
+      written: isWritten,
+    };
+  });
 }

@@ -1,4 +1,6 @@
 import type { Facts } from '@safeguard/contracts';
+import { revisionsWhere, unretractedIn } from './case-history.js';
+import type { CaseHistory } from './case-history.js';
 import { principalEvidence, isAboutPrincipal } from './principal-evidence.js';
 import type { DatedRecord, Filing, WithPersons, IssuedRecord } from './principal-evidence.js';
 
@@ -24,6 +26,22 @@ export interface Doubt extends Filing {
 export interface WithDoubts extends WithPersons {
   readonly doubts: readonly Doubt[];
 }
+
+/** Returns each time that the person's free will came into doubt. */
+export const doubtsIn = (history: CaseHistory): Doubt[] =>
+  (Object.keys(DOUBTS) as Doubt['name'][]).flatMap((name) => {
+    const { begins, ends, foundBy } = DOUBTS[name];
+    const cleared = revisionsWhere(history, name, (value) => value === ends);
+    return revisionsWhere(history, name, (value) => value === begins)
+      .filter(({ revision }) => history.revisions[revision - 2]?.content.facts[name] !== begins)
+      .map(({ revision, on }) => ({
+        name,
+        revision,
+        on,
+        unsaidOn: cleared.find((later) => later.revision > revision)?.on ?? null,
+        findings: unretractedIn(history, foundBy, revision),
+      }));
+  });
 
 export const doubtsAfter = ({ doubts }: WithDoubts, facts: Facts, today: string): Doubt[] =>
   doubts.map((doubt) => {

@@ -2,6 +2,7 @@ import { regionContains } from '@safeguard/contracts';
 import type { Facts, TravelWindow } from '@safeguard/contracts';
 import { ownTransitCountries } from '../../person/facts/contradictions.js';
 import type { MadeFor } from '../../vault/identity-vault/encrypted-values.js';
+import type { PastRevision } from './case-history.js';
 
 export interface MadeForPlan {
   /** For a record about the journey, the travel window that it was made for. Null if there was none. */
@@ -24,9 +25,9 @@ const COUNTRY_SPECIFIC_KINDS: readonly string[] = [
  */
 const REGION_SPECIFIC_KINDS: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22', 'EV-23', 'EV-36'];
 /** Evidence kinds that apply only to one journey's dates and route: the travel plan and a specialist's opinion. */
-export const JOURNEY_SPECIFIC_KINDS: readonly string[] = ['EV-22', 'EV-35'];
+const JOURNEY_SPECIFIC_KINDS: readonly string[] = ['EV-22', 'EV-35'];
 /** Escort types that provide care, from the lowest level to the highest. */
-export const CARING_ESCORTS: readonly string[] = ['social', 'medical'];
+const CARING_ESCORTS: readonly string[] = ['social', 'medical'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 
@@ -37,6 +38,30 @@ export const currentEvidenceScope = (facts: Facts): MadeFor & { readonly transit
   transit: Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [],
   escort: stated(facts.escortType),
 });
+
+/**
+ * Returns the dates and place for which a record was made. A place that was not yet known is the first one entered since, and so are a
+ * travel plan's dates.
+ * @param since the revision that filed the record, and all later ones
+ */
+export function scopeWhenFiled(kind: string, since: readonly PastRevision[]): Required<MadeForPlan> {
+  const filed = since[0]?.content;
+  const isAboutJourney = JOURNEY_SPECIFIC_KINDS.includes(kind);
+  const dated = kind === 'EV-22' ? since.find(({ content }) => content.window !== null)?.content : filed;
+  const country = since.find(({ content }) => content.country !== null)?.content.country ?? null;
+  const located = since.find(({ content }) => country !== null && content.country === country && content.region !== null);
+  const transit = filed?.facts.transitCountries as MadeFor['transit'] | undefined;
+  const wasPlanned = (escort: string): boolean => since.some(({ content }) => content.facts.escortType === escort);
+  return {
+    plannedFor: isAboutJourney ? (dated?.window ?? null) : null,
+    madeFor: {
+      country,
+      region: located?.content.region ?? null,
+      transit: isAboutJourney || kind === 'EV-01' ? (transit ?? null) : null,
+      escort: isAboutJourney ? (CARING_ESCORTS.findLast(wasPlanned) ?? null) : null,
+    },
+  };
+}
 
 /** Returns whether a record applies to the return's current destination, route and escort. An adverse finding applies everywhere. */
 export function isForPlace({ kind, outcome, madeFor }: Omit<ScopedRecord, 'plannedFor'>, facts: Facts): boolean {

@@ -46,7 +46,7 @@ export interface WithDangers extends WithPersons {
  * The age bands that may mean a child. Includes an unknown age, so that stating the age later does not count as a new child. A birthday
  * does not either, if only the birth year is known.
  */
-export const CHILD_AGE_BANDS = [...UNDER_18, 'unknown'];
+const CHILD_AGE_BANDS = [...UNDER_18, 'unknown'];
 
 export const mayBeAccompanyingChild = ({ role, ageBand, countsAsChild }: CodedPerson): boolean =>
   role === 'accompanying' && (CHILD_AGE_BANDS.includes(ageBand) || countsAsChild === 'yes');
