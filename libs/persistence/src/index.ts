@@ -16,4 +16,4 @@ export * from './persistence.module.js';
 export * from './schema.js';
 export { versionAfterRestore, DATABASE_COPY_ID } from './same-database.js';
 export * from './transactions.js';
-export { SERVICE_POOL_OPTIONS, queryWholeTables } from './preparing-client.js';
+export { SERVICE_POOL_OPTIONS, anyId, queryWholeTables } from './preparing-client.js';

@@ -56,6 +56,12 @@ export class PreparingClient extends WatchedClient {
 export const SERVICE_POOL_OPTIONS = { Client: PreparingClient, onConnect: (client: PreparingClient) => client.configure() } as const;
 
 /**
+ * SQL that matches any UUID in an array parameter, and hides their number from the planner. A connection then keeps one plan. It would
+ * otherwise plan a large statement again for every short array.
+ */
+export const anyId = (parameter: string): string => `ANY (ARRAY(SELECT unnest(${parameter}::uuid[])))`;
+
+/**
  * Runs a statement that aggregates over whole tables, with table scans allowed. Up to version 17, PostgreSQL penalises a disabled scan so
  * heavily that all plans containing one look equally expensive, even a quadratic one.
  */

@@ -44,7 +44,8 @@ export const worstOf = (states: readonly RecordState[]): RecordState => RECORD_S
 /** Returns a person's favourable records of one kind, except those outweighed by an adverse finding from the same or a later day. */
 export function undisputed(file: TaskFile, kind: EvidenceKind, person: CodedPerson | undefined): EvidenceRecord[] {
   const own = recordsAbout(file, kind, person);
-  return own.filter((record) => !own.some(({ outcome, validFrom }) => outcome === 'adverse' && validFrom >= record.validFrom));
+  const findings = own.filter(({ outcome }) => outcome === 'adverse');
+  return own.filter((record) => !findings.some(({ validFrom }) => validFrom >= record.validFrom));
 }
 
 function recordsAbout(file: TaskFile, kind: EvidenceKind, person = principalOf(file)): EvidenceRecord[] {

@@ -1,3 +1,4 @@
+import { anyId } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { TaskFile } from './task-file.js';
 
@@ -29,7 +30,7 @@ export function loadTaskContexts(tx: Tx, returnIds: readonly string[], now: Date
               WHERE e.return_id = p.return_id AND e.kind = 'EV-36') AS "interviewFiledAt",
             (SELECT json_build_object('revision', r.revision, 'safeguards', r.safeguards) FROM risk_review r
               WHERE r.return_id = p.return_id ORDER BY r.revision DESC, r.version DESC LIMIT 1) AS review
-       FROM planned_return p WHERE p.return_id = ANY ($1)`,
+       FROM planned_return p WHERE p.return_id = ${anyId('$1')}`,
     [returnIds, now],
   );
 }

@@ -1,5 +1,7 @@
 CREATE TRIGGER return_revision_additive BEFORE INSERT ON return_revision FOR EACH ROW WHEN (new.additive)
   EXECUTE FUNCTION refuse_false_addition();
+CREATE TRIGGER return_revision_changes BEFORE INSERT ON return_revision FOR EACH ROW WHEN (new.revision > 1)
+  EXECUTE FUNCTION note_revision_changes();
 CREATE TRIGGER return_revision_keeps_disclosure AFTER INSERT ON return_revision FOR EACH ROW WHEN (new.revision > 1
   AND (new.facts ->> 'exposedGroup') IS DISTINCT FROM 'yes') EXECUTE FUNCTION refuse_lost_disclosure();
 CREATE TRIGGER return_revision_one_destination BEFORE INSERT ON return_revision FOR EACH ROW

@@ -43,16 +43,22 @@ export interface CaseHistory {
   readonly evidence: readonly PastRecord[];
 }
 
-/** Whether the value that a fact had in a revision was later marked as entered in error. */
-export const wasEnteredInError = ({ events }: CaseHistory, name: string, revision: number): boolean =>
-  events.some(
-    ({ revision: correctedIn, corrected = [], enteredIn = [] }) =>
-      revision < correctedIn && corrected.some((each, index) => each === name && (enteredIn[index] ?? Infinity) <= revision),
-  );
+/** Returns the revisions in which a fact had a value that was later marked as entered in error. */
+export function revisionsInError({ events }: CaseHistory, name: FactName): Set<number> {
+  const inError = events.flatMap(({ revision: correctedIn, corrected = [], enteredIn = [] }) => {
+    const first = enteredIn[corrected.indexOf(name)] ?? correctedIn;
+    return Array.from({ length: correctedIn - first }, (_, index) => first + index);
+  });
+  return new Set(inError);
+}
 
 /** Returns the revisions in which a fact had a matching value that was not entered in error. */
-export const revisionsWhere = (history: CaseHistory, name: FactName, matches: (value: unknown) => boolean): PastRevision[] =>
-  history.revisions.filter(({ revision, content }) => matches(content.facts[name]) && !wasEnteredInError(history, name, revision));
+export function revisionsWhere(history: CaseHistory, name: FactName, matches: (value: unknown) => boolean): PastRevision[] {
+  const matching = history.revisions.filter(({ content }) => matches(content.facts[name]));
+  if (matching.length === 0) return [];
+  const inError = revisionsInError(history, name);
+  return matching.filter(({ revision }) => !inError.has(revision));
+}
 
 /** Returns the records of these kinds that were not yet retracted in a revision, including those filed after it. */
 export const unretractedIn = ({ evidence }: CaseHistory, kinds: readonly string[], revision: number): PastRecord[] =>

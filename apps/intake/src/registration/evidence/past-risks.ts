@@ -1,7 +1,7 @@
 import type { FactName, Facts } from '@safeguard/contracts';
 import { REPLACEMENTS } from '../../person/rules/process-rules.js';
 import type { Replacement, RiskName } from '../../person/rules/process-rules.js';
-import { revisionsWhere, unretractedIn, wasEnteredInError } from './case-history.js';
+import { revisionsInError, revisionsWhere, unretractedIn } from './case-history.js';
 import type { CaseHistory, RevisionContent } from './case-history.js';
 import { DANGERS, mayBeAccompanyingChild, RISK_SENSITIVE_KINDS, SITUATIONS } from './new-risks.js';
 import type { NewDanger } from './new-risks.js';
@@ -57,7 +57,7 @@ const onsetsOfPlaces = ({ revisions }: CaseHistory, current: RevisionContent): O
 const onsetsOfReplacements = (history: CaseHistory): Onset[] =>
   Object.entries(REPLACEMENTS).flatMap(([name, fact]) => {
     const latest = history.events.findLast(
-      ({ revision, replaced = [] }) => replaced.includes(fact) && !wasEnteredInError(history, fact, revision),
+      ({ revision, replaced = [] }) => replaced.includes(fact) && !revisionsInError(history, fact).has(revision),
     );
     return latest === undefined ? [] : [{ name: name as Replacement, revision: latest.revision }];
   });

@@ -28,22 +28,24 @@ const TRACKED_FACTS = new Set([
   ...DANGERS.map(({ name }) => name),
   ...Object.keys({ ...SITUATIONS, ...DOUBTS }),
   'ageBand',
+  'destinationCountry',
+  'destinationRegion',
   'transitCountries',
   'escortType',
 ]);
 
-const REVISIONS = `SELECT json_agg(json_build_array(w.recorded_at, w.content) ORDER BY w.revision) FROM (
-  SELECT w.revision, w.recorded_at, nullif(w.content, lag(w.content) OVER (ORDER BY w.revision)) AS content FROM (
-    SELECT w.revision, to_char(w.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') AS recorded_at,
-           jsonb_build_object('facts', w.facts - ARRAY(SELECT jsonb_object_keys(v.facts - '{${[...TRACKED_FACTS].join(',')}}'::text[])),
-             'persons', w.persons, 'excludedPlaces', w.excluded_places, 'country', w.destination_country, 'region', w.destination_region,
-             'window', CASE WHEN w.window_latest IS NOT NULL THEN jsonb_build_object('earliest', w.window_earliest, 'latest', w.window_latest) END
-           ) AS content
-      -- OFFSET 0 builds the content once, although it is used twice.
-      FROM return_revision w WHERE w.return_id = v.return_id ORDER BY w.revision OFFSET 0) w) w`;
+/** The other facts that the current revision holds. A fact that is unknown now stays in the history, which shows that it was once known. */
+const OMITTED_FACTS = `ARRAY(SELECT jsonb_object_keys(v.facts - '{${[...TRACKED_FACTS].join(',')}}'::text[]))`;
 
-const EVENTS = `SELECT json_agg(a.payload || jsonb_build_object('revision', w.revision) ORDER BY w.revision)
-  FROM act a CROSS JOIN LATERAL (SELECT w.revision FROM return_revision w WHERE w.return_id = a.return_id AND w.act_id = a.act_id OFFSET 0) w
+const REVISIONS = `SELECT json_agg(json_build_array(to_char(w.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'),
+    CASE WHEN (w.changed <@ ${OMITTED_FACTS}) IS NOT TRUE THEN json_build_object('facts', w.facts - ${OMITTED_FACTS},
+      'persons', w.persons, 'excludedPlaces', w.excluded_places, 'country', w.destination_country, 'region', w.destination_region,
+      'window', CASE WHEN w.window_latest IS NOT NULL THEN json_build_object('earliest', w.window_earliest, 'latest', w.window_latest) END
+    ) END) ORDER BY w.revision)
+  FROM return_revision w WHERE w.return_id = v.return_id`;
+
+/** The index `act_revision_event` has the same condition. */
+const EVENTS = `SELECT json_agg(a.payload ORDER BY a.payload -> 'revision') FROM act a
  WHERE a.return_id = v.return_id AND a.payload ?| '{happenedAgain,replaced,corrected}'`;
 
 const EVIDENCE = `SELECT json_agg(e ORDER BY e.revision, e."evidenceId") FROM (

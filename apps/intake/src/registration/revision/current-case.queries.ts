@@ -1,4 +1,5 @@
 import type { CodedPerson, FactName, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
+import { anyId } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { CaseHistory } from '../evidence/case-history.js';
 import { doubtsIn } from '../evidence/consent-doubts.js';
@@ -70,7 +71,8 @@ const CURRENT = `
     JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
     LEFT JOIN case_key k ON k.return_id = p.return_id
     LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = p.return_id
-                        ORDER BY x.revision DESC LIMIT 1) d ON true`;
+                        ORDER BY x.revision DESC LIMIT 1) d ON true
+   WHERE p.return_id = ${anyId('$1')}`;
 
 type PastRisks = Pick<StoredCase, 'newDangers' | 'onceOtherwise' | 'doubts'>;
 
@@ -80,13 +82,11 @@ const pastRisksOf = (history: CaseHistory, facts: Facts, { warnings }: HistoryRo
   doubts: doubtsIn(history),
 });
 
-export async function loadCurrentCase(tx: Tx, returnId: string): Promise<StoredCase | undefined> {
-  const [row] = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = $1`, [returnId]);
-  return row && storedCaseOf(row);
-}
+export const loadCurrentCase = async (tx: Tx, returnId: string): Promise<StoredCase | undefined> =>
+  (await loadCurrentCases(tx, [returnId])).get(returnId);
 
 export async function loadCurrentCases(tx: Tx, returnIds: readonly string[]): Promise<Map<string, StoredCase>> {
-  const rows = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = ANY ($1)`, [returnIds]);
+  const rows = await tx.query<Row[]>(CURRENT, [returnIds]);
   return new Map(rows.map((row) => [row.return_id, storedCaseOf(row)]));
 }
 
@@ -97,7 +97,7 @@ export async function historyWithout(
   facts: Facts,
   entries: readonly { readonly name: FactName; readonly revision: number }[],
 ): Promise<PastRisks> {
-  const [row] = await tx.query<Row[]>(`${CURRENT} WHERE p.return_id = $1`, [returnId]);
+  const [row] = await tx.query<Row[]>(CURRENT, [[returnId]]);
   if (row === undefined) throw new Error('a locked return vanished from its own transaction');
   const history = caseHistoryOf(row);
   const correction = {

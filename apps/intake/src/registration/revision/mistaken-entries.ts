@@ -44,7 +44,7 @@ export function changedFacts(before: Coded, after: Coded): FactName[] {
   const old = statedFacts(before.facts, before.persons);
   const now = statedFacts(after.facts, after.persons);
   const names = Object.keys({ ...old, ...now }) as FactName[];
-  return names.filter((name) => !isDeepStrictEqual(old[name], now[name]));
+  return names.filter((name) => old[name] !== now[name] && !isDeepStrictEqual(old[name], now[name]));
 }
 
 export const statedValue = ({ facts, persons }: Coded, name: FactName): unknown => statedFacts(facts, persons)[name];

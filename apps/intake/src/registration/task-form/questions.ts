@@ -70,8 +70,10 @@ export function isAnswered({ type, facts, personRef }: Question, situation: Situ
 }
 
 /** Returns what a condition asks of the facts that the form can still change, or undefined if another fact already fails it. */
-function leftToForm(condition: Condition | undefined, inForm: readonly string[], values: Values): Condition | undefined {
-  const conditions = Object.entries(condition ?? {});
+function leftToForm(condition: Condition | undefined, others: readonly QuestionRule[], values: Values): Condition | undefined {
+  if (condition === undefined) return {};
+  const inForm: readonly string[] = others.flatMap(factsOf);
+  const conditions = Object.entries(condition);
   const isPossible = allMatch(Object.fromEntries(conditions.filter(([name]) => !inForm.includes(name))), values);
   return isPossible ? Object.fromEntries(conditions.filter(([name]) => inForm.includes(name))) : undefined;
 }
@@ -80,7 +82,7 @@ function leftToForm(condition: Condition | undefined, inForm: readonly string[],
 export function questionsOf({ questions = [] }: PartRule, situation: Situation): Question[] {
   const values = valuesOf(situation);
   return questions.flatMap((rule) => {
-    const others: readonly string[] = questions.filter((other) => other !== rule).flatMap(factsOf);
+    const others = questions.filter((other) => other !== rule);
     const showIf = leftToForm(rule.when, others, values);
     if (showIf === undefined) return [];
     return subjectsOf(rule.about, situation)

@@ -7,7 +7,10 @@ DECLARE
   grave_values CONSTANT jsonb := public.grave_facts();
   newest CONSTANT int := (SELECT max(v.revision) FROM public.return_revision v WHERE v.return_id = of_return);
 BEGIN
-  IF newest = 1 THEN
+  IF NOT EXISTS (
+    SELECT FROM public.return_revision v
+    WHERE v.return_id = of_return AND v.revision > 1 AND (grave_values ?| v.changed OR v.changed && '{persons,responsibleStateTransfer}') IS NOT FALSE
+  ) THEN
     RETURN;
   END IF;
   RETURN QUERY WITH

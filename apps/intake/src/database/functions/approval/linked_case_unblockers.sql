@@ -3,6 +3,10 @@
 CREATE FUNCTION linked_case_unblockers(of_return uuid, signs_anew boolean DEFAULT false) RETURNS text[]
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
+  -- Fast path: the worklist asks this for every row, and few cases are linked.
+  IF NOT EXISTS (SELECT FROM public.matched_person m WHERE m.return_id = of_return AND m.is_certain) THEN
+    RETURN '{}';
+  END IF;
   RETURN ARRAY(
     SELECT DISTINCT x.account
     FROM

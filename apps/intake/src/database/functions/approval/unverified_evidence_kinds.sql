@@ -9,7 +9,7 @@ BEGIN
       FROM public.evidence e
       WHERE e.return_id = of_return
         AND e.outcome = 'favourable'
-        AND coalesce(e.valid_until, 'infinity') >= (public.guard_now() AT TIME ZONE 'UTC')::date
+        AND coalesce(e.valid_until, 'infinity') >= (SELECT (public.guard_now() AT TIME ZONE 'UTC')::date)
         AND NOT EXISTS (SELECT FROM public.evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)
     )
     SELECT DISTINCT u.kind

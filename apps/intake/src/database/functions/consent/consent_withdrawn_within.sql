@@ -9,6 +9,7 @@ BEGIN
       FROM public.return_revision v
         LEFT JOIN public.return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1
       WHERE v.return_id = of_return
+        AND (v.changed && '{consentStatus,returnBasis}') IS NOT FALSE
         AND (
           (
             b.facts ->> 'consentStatus' = 'given'

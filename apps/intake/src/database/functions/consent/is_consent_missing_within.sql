@@ -24,7 +24,7 @@ BEGIN
           LEFT JOIN public.return_revision b ON b.return_id = v.return_id AND b.revision = v.revision - 1
           LEFT JOIN public.person n ON n.return_id = of_return AND n.role = 'principal'
         WHERE v.return_id = of_return
-          AND v.facts ->> 'consentStatus' = 'withdrawn'
+          AND CASE WHEN ('consentStatus' = ANY (v.changed)) IS NOT FALSE THEN v.facts ->> 'consentStatus' = 'withdrawn' END
           AND b.facts ->> 'consentStatus' IS DISTINCT FROM 'withdrawn'
           -- If an adverse record exists, it gives the date of the refusal.
           AND NOT EXISTS (SELECT FROM paper p WHERE p.outcome = 'adverse')

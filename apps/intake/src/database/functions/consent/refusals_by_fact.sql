@@ -21,7 +21,7 @@ BEGIN
     (
       SELECT r.revision, r.act_id, r.recorded_at, r.facts ->> fact AS value, lag(r.facts ->> fact, 1, '') OVER (ORDER BY r.revision) AS was
       FROM public.return_revision r
-      WHERE r.return_id = of_return
+      WHERE r.return_id = of_return AND (fact = ANY (r.changed)) IS NOT FALSE
     ) v
     JOIN public.act a USING (act_id)
   WHERE v.value = ANY (refusing) AND coalesce(v.was, '') <> ALL (refusing) LOOP
