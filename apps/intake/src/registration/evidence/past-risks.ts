@@ -17,9 +17,9 @@ interface Onset {
 
 /** Returns the facts of `SITUATIONS` that once had another known value. */
 export const changedSituations = (history: CaseHistory): FactName[] =>
-  Object.entries(SITUATIONS).flatMap(([name, values]) => {
-    const isOtherwise = (value: unknown): boolean => value !== undefined && !values.some((each) => each === value);
-    return revisionsWhere(history, name as FactName, isOtherwise).length > 0 ? [name as FactName] : [];
+  (Object.keys(SITUATIONS) as FactName[]).filter((name) => {
+    const isOtherwise = (value: unknown): boolean => typeof value === 'string' && SITUATIONS[name]?.includes(value) === false;
+    return revisionsWhere(history, name, isOtherwise).length > 0;
   });
 
 /** Returns the facts that an earlier revision held and `facts` lacks, and `placesOfRisk` if any revision had one. */
