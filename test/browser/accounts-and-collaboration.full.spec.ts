@@ -432,7 +432,6 @@ describe('accounts, access and collaboration in the console', () => {
     const caseRef = await registerCase(system, baselineCase(system, { without: ['EV-17'] }));
     await waitForState(system, caseRef, 'blocked'); // Otherwise the officer's worklist is empty.
     const page = await consoles.at('olga.officer', '/returns');
-    const focused = () => page.evaluate<string>('document.activeElement.textContent');
     await page.locator('main tbody a').first().waitFor();
     await page.keyboard.press('f');
     await page.keyboard.type('jk?');
@@ -441,7 +440,7 @@ describe('accounts, access and collaboration in the console', () => {
     await page.getByRole('heading', { level: 1 }).focus();
     await page.locator('main tbody a').first().waitFor();
     await page.keyboard.press('j');
-    expect(await focused()).toMatch(/^R-\d{4}-/);
+    expect(await page.locator('main tbody a').first().and(page.locator(':focus')).count()).toBe(1);
 
     await show(page, `/returns/${caseRef}`);
     // Presses the same physical key on a Cyrillic layout.

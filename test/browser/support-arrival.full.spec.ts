@@ -412,15 +412,21 @@ describe('arrival and follow-up', () => {
     );
     await waitForState(system, caseRef, 'approved');
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/support`);
-    await page.getByText(textOf('support:further.title')).click();
+    const further = page.getByLabel('Additional service needed');
+    // The form closes if the page reads the new revision before its support request exists.
+    const openForm = async (): Promise<void> => {
+      if (await further.isHidden()) await page.getByText(textOf('support:further.title')).click();
+    };
     for (const service of ['Trauma and mental health care', 'Specialist treatment and medicine']) {
-      await page.getByLabel('Additional service needed').selectOption(service);
+      await openForm();
+      await further.selectOption(service);
       if (service.startsWith('Trauma')) await page.getByText(textOf('case-page:suspends.will')).waitFor();
       await page.getByRole('button', { name: 'Add the service' }).click();
       await page.locator('[aria-labelledby=support]').getByRole('row').filter({ hasText: service }).first().waitFor();
     }
+    await openForm();
     expect(await accessibilityViolations(page)).toEqual([]);
-    expect(await page.getByLabel('Additional service needed').innerText()).not.toMatch(/tracing|guardian|Trauma/i);
+    expect(await further.innerText()).not.toMatch(/tracing|guardian|Trauma/i);
     expect((await caseOf(system, caseRef)).body).toMatchObject({ state: 'suspended', addedServices: ['SV-07', 'SV-06'] });
     await confirmAllServices(system, caseRef);
     await until(async () => (await caseOf(system, caseRef)).body.support.uncovered.length === 0);

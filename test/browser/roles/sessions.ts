@@ -208,7 +208,7 @@ export function sessionJourneys(scene: () => Scene): void {
   inFullRun('removes a partner’s drafts from the device at sign-out', async () => {
     const page = await consoles.visit(`/auth/sign-in?return_to=/follow-ups/${randomUUID()}`, PHONE);
     // One file that fails to load does not break anything else.
-    await page.route('**/assets/unsent-*.js', (route) => route.abort());
+    await page.context().route('**/assets/unsent-*.js', (route) => route.abort());
     await page.locator('summary').click();
     await page.locator('[value="casper.caseworker"]').click();
     await page.getByRole('alert', { name: 'This page could not be displayed' }).waitFor();
