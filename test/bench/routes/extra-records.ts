@@ -1,43 +1,36 @@
 /** Creates the kinds of record that the demonstration lacks. Each function returns paths that read them, where no list would name these. */
-import { randomUUID } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import { FORCED_LABOUR } from '../../../apps/demonstration/src/invented-referrals.js';
-import { dayFrom } from '../../../apps/demonstration/src/registration.js';
 import { packageFromBridge } from '../../../apps/intake/test/foreign-focal-point.js';
 import type { FreshSystem } from '../fresh-system.mjs';
+import { syncRegister } from './growing-lists.js';
 import type { LongCases } from './long-cases.js';
-import { newCase, newReferral } from './new-cases.js';
+import { mailedPath } from './mail.js';
+import { newCase, newName, newReferral } from './new-cases.js';
+import { draftInterview, signOwnRequest } from './own-request.js';
+import { exchangeByAccount, exchangeByLink } from './partner-exchanges.js';
+import {
+  ANALYST,
+  COUNSELLOR,
+  day,
+  IDENTIFIER,
+  MONITOR,
+  OFFICER,
+  OPERATOR,
+  PARTNER,
+  PATIENCE_MS,
+  PDF,
+  post,
+  REASONS,
+  SENIOR,
+} from './steps.js';
+import type { Ids } from './steps.js';
 import { TimedApi } from './timed-api.js';
 
-type Ids = Readonly<Record<string, string>>;
-
-const [OFFICER, IDENTIFIER, MONITOR, ANALYST] = ['olga.officer', 'ida.identifier', 'mona.monitor', 'ana.analyst'] as const;
-const [OPERATOR, PARTNER, COUNSELLOR] = ['otto.operator', 'carla.coordinator', 'konrad.counsellor'] as const;
-const REASONS = 'Generated for a benchmark, and long enough to be a reason.';
-const PDF = ['application/pdf', `%PDF-1.7\n${' '.repeat(50_000)}%%EOF\n`] as const;
 const INDICATORS = `country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source
 TL,,wgi-rule-of-law,41.2,Generated,2025,2024,2024-12-31,none: invented,invented
 `;
-const IMPORTED_ROWS = 20;
-/** Some background tasks first run a minute after the start. */
-const PATIENCE_MS = 120_000;
-
-const day = (offset: number): string => dayFrom(new Date(), offset);
-const post = <T = Ids>(api: TimedApi, user: DemoUserName, path: string, body: object = {}): Promise<T> =>
-  api.post<T>(user, path, body, randomUUID());
-
-/** Waits for a saved e-mail with a link that starts with `prefix`. */
-function mailedPath({ mailFolder }: FreshSystem, prefix: string): Promise<string> {
-  const find = (): string | undefined => {
-    const mails = readdirSync(mailFolder).filter((name) => name.endsWith('.html'));
-    const text = mails.map((name) => readFileSync(join(mailFolder, name), 'utf8')).join();
-    return RegExp(`${prefix}[\\w.-]+`).exec(text)?.[0];
-  };
-  return until(find, PATIENCE_MS, `an e-mail that links to ${prefix}`);
-}
+export const IMPORTED_ROWS = 20;
 
 async function caseRecords(api: TimedApi, system: FreshSystem): Promise<string[]> {
   const caseRef = await newCase(api, ({ goal }) => goal === 'approved');
@@ -66,38 +59,56 @@ async function caseRecords(api: TimedApi, system: FreshSystem): Promise<string[]
   await api.send(OFFICER, `${path}/document-calls/${callId}/copy?redacted=true`, ...PDF);
   const request = { kinds: ['EV-01'], issuerRole: 'assessor', email: 'assessor@victim-support.example', language: 'en', dueOn: day(10) };
   await post(api, OFFICER, `${path}/evidence-requests`, request);
-  const email = 'desk@counselling.example';
-  await post(api, 'sara.senior', '/api/counselling-organisations', { name: 'Invented counselling centre', email, language: 'en' });
-  await post(api, OFFICER, `${path}/evidence-requests`, { ...request, kinds: ['EV-36'], issuerRole: 'counsellor', email });
-  const interviewLink = await mailedPath(system, '/api/interview-links/');
+  await post(api, OFFICER, `${path}/cards`, { personRef: persons[0]['personRef'] });
   return [
-    interviewLink,
-    interviewLink.replace('interview-links', 'consent-form-links'),
-    '/api/counselling-organisations',
-    ...['interview', 'interview/form', 'consent-form'].map((end) => `${path}/${end}`),
-    ...[`/api/journeys/${journeyId}`, sheets[0].path, await mailedPath(system, '/api/evidence-links/')],
+    `${path}/cards`,
+    ...[`/api/journeys/${journeyId}`, `${path}/gate-sheets`, sheets[0].path, await mailedPath(system, '/api/evidence-links/')],
     ...['consented-identity', 'emergency-access', 'evidence-requests', 'document-calls', `document-calls/${callId}/copy`].map(
       (end) => `${path}/${end}`,
     ),
   ];
 }
 
-async function enquiry(api: TimedApi, system: FreshSystem): Promise<string[]> {
-  const path = `/api/returns/${await newCase(api, ({ goal }) => goal === 'ready-for-decision')}/enquiries`;
-  const { items } = await api.get<{ items: [Ids] }>(PARTNER, '/api/partners');
-  const { enquiryId = '' } = await post(api, OFFICER, path, { partnerId: items[0]['partnerId'], questions: [{ topic: 'place' }] });
-  await api.send(PARTNER, `/api/enquiries/${enquiryId}/files`, ...PDF);
-  const { messages } = await api.get<{ messages: [{ file: Ids }] }>(PARTNER, `/api/enquiries/${enquiryId}`);
-  const file = `${path}/${enquiryId}/files/${messages[0].file['fileId'] ?? ''}`;
-  // Only the partner in Georgia has an address, and so gets a link.
-  const { caseRef = '' } = await post(api, OFFICER, '/api/returns', {
-    facts: { destinationCountry: 'GE' },
-    persons: [{ role: 'principal' }],
-  });
-  const { items: inGeorgia } = await api.get<{ items: Ids[] }>(OFFICER, '/api/partners?country=GE');
-  const partnerId = inGeorgia.find((partner) => partner['organisation'] === 'ngo-village')?.['partnerId'];
-  await post(api, OFFICER, `/api/returns/${caseRef}/enquiries`, { partnerId, questions: [{ topic: 'place' }] });
-  return [path, `${path}/form`, file, `/api/enquiries/${enquiryId}`, await mailedPath(system, '/api/enquiry-links/')];
+async function exchanges(api: TimedApi, system: FreshSystem): Promise<string[]> {
+  const signed = `/api/returns/${await signOwnRequest(api)}`;
+  const interviewLink = await draftInterview(api, system);
+  const { support, call, enquiry } = await exchangeByLink(api, system);
+  return [
+    ...['interview', 'interview/form', 'consent-form'].map((end) => `${signed}/${end}`),
+    interviewLink,
+    interviewLink.replace('interview-links', 'consent-form-links'),
+    support,
+    call,
+    enquiry,
+    ...(await exchangeByAccount(api)),
+  ];
+}
+
+/** Registers one person twice, and finds the case that the demonstration's monitor has observed. */
+async function flaggedCases(api: TimedApi): Promise<string[]> {
+  const identity = { names: [{ full: newName() }], birthDate: '1990-02-03' };
+  const file = { facts: { destinationCountry: 'AL' }, persons: [{ role: 'principal', identity }] };
+  await post(api, OFFICER, '/api/returns', file);
+  const { caseRef = '' } = await post(api, OFFICER, '/api/returns', file);
+  const { items } = await api.get<{ items: Ids[] }>(MONITOR, '/api/returns?state=departed-outside');
+  return [`/api/returns/${caseRef}/identity-matches`, `/api/returns/${items.at(-1)?.['caseRef'] ?? ''}/observations`];
+}
+
+async function partnerQuestion(api: TimedApi): Promise<string> {
+  const { items } = await api.get<{ items: [Ids] }>(PARTNER, '/api/support-requests?open=true');
+  const path = `/api/support-requests/${items[0]['supportRequestId'] ?? ''}`;
+  await post(api, PARTNER, `${path}/questions`, { question: 'funding' });
+  return `${path}/notes`;
+}
+
+/** Objects to enough cases at once that their alerts form a group. */
+async function alertGroup(api: TimedApi): Promise<string> {
+  const { items } = await api.get<{ items: Ids[] }>(OFFICER, '/api/returns/imports/changes');
+  for (const { caseRef = '' } of items) await post(api, MONITOR, `/api/returns/${caseRef}/objections`, { grounds: REASONS });
+  const find = async (): Promise<string | undefined> =>
+    (await api.get<{ items: { alertId: string; count: number }[] }>(SENIOR, '/api/alerts?code=AL-11')).items.find(({ count }) => count > 1)
+      ?.alertId;
+  return `/api/alerts/${await until(find, PATIENCE_MS, 'the alerts to be grouped')}/members`;
 }
 
 async function receipt(api: TimedApi, { paid, lineId }: LongCases): Promise<string[]> {
@@ -153,7 +164,6 @@ async function countryRecords(api: TimedApi): Promise<string[]> {
   });
   return [
     `/api/country-reports/${reportId}`,
-    '/api/local-answers?country=NG',
     `/api/country-reports/${reportId}/original`,
     `/api/country-reports/passages/${items[0]['passageId'] ?? ''}`,
     `/api/publishers/uploads/${await upload()}`,
@@ -164,6 +174,7 @@ async function imports(api: TimedApi): Promise<string[]> {
   const rows = Array.from({ length: IMPORTED_ROWS }, (_, row) => `imported-${String(row)},${row === 0 ? 'Atlantis' : 'AL'}\n`);
   await api.send(OFFICER, '/api/returns/imports', 'text/csv', `caseId,destinationCountry\n${rows.join('')}`);
   await api.send(ANALYST, '/api/indicator-imports?source=analyst-table', 'text/csv', INDICATORS);
+  await api.put(OFFICER, '/api/returns/imports/mappings/generated', { dateOrder: 'day-first' });
   const partners = await api.read(OPERATOR, '/api/partners/export');
   const { importId = '' } = await api.send(OPERATOR, '/api/partners/imports', 'application/octet-stream', partners);
   return [`/api/partners/imports/${importId}`];
@@ -175,6 +186,7 @@ async function subscriptions(api: TimedApi): Promise<string[]> {
   await post(api, OFFICER, '/api/webhooks', { url: 'https://receiver.example/hook' });
   // The emergency access in `caseRecords` raises this alert.
   await post(api, MONITOR, '/api/subscriptions', { channel: 'email', address: 'mona@monitor.example', topics: ['AL-30'] });
+  await post(api, SENIOR, '/api/subscriptions/duty', { role: 'officer', contacts: [{ channel: 'email', address: 'duty@north.example' }] });
   const { url = '' } = await post(api, OFFICER, '/api/subscriptions/calendar');
   return [new URL(url).pathname];
 }
@@ -207,17 +219,22 @@ export async function createExtraRecords(system: FreshSystem, long: LongCases): 
     organisation: 'ngo-harbour',
     email: 'lin@harbour.example',
   });
+  // An authority is offered for a transfer once it has been active.
+  await api.get('oskar.officer', '/api/returns');
   return [
+    await syncRegister(api, IMPORTED_ROWS),
+    await alertGroup(api),
+    await partnerQuestion(api),
     ...(await subscriptions(api)),
     ...(await caseRecords(api, system)),
-    ...(await enquiry(api, system)),
+    ...(await exchanges(api, system)),
+    ...(await flaggedCases(api)),
     ...(await receipt(api, long)),
     ...(await referralRecords(api)),
     ...(await assistance(api, system)),
     ...(await countryRecords(api)),
     ...(await imports(api)),
     ...(await documentSample(api)),
-    await mailedPath(system, '/api/answers/'),
     await mailedPath(system, '/api/unsubscribe/'),
   ];
 }

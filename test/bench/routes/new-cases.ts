@@ -5,27 +5,23 @@ import { INVENTED_CASES, inventedWord } from '../../../apps/demonstration/src/in
 import type { InventedCase } from '../../../apps/demonstration/src/invented-cases.js';
 import { FORCED_LABOUR } from '../../../apps/demonstration/src/invented-referrals.js';
 import type { PublicApi } from '../../../apps/demonstration/src/public-api.client.js';
-import { FILE_SYSTEM } from '../../../apps/demonstration/src/registration.js';
 import type { Baseline } from '../../../apps/demonstration/src/registration.js';
-import { completeFile } from '../complete-file.mjs';
 
 export const BASELINE_FILE = 'deploy/local/demo-cases.json';
 const { baseline } = JSON.parse(readFileSync(BASELINE_FILE, 'utf8')) as { baseline: Baseline };
 
-const newName = (): string => `${inventedWord()} ${inventedWord()}`;
+export const newName = (): string => `${inventedWord()} ${inventedWord()}`;
 
 /** Takes a new person through the same steps as the first demonstration case that matches, and returns the case reference. */
-export function newCase(api: PublicApi, matches: (invented: InventedCase) => boolean, number: string = randomUUID()): Promise<string> {
+export function newCase(
+  api: PublicApi,
+  matches: (invented: InventedCase) => boolean,
+  changes: Partial<InventedCase> = {},
+  number: string = randomUUID(),
+): Promise<string> {
   const invented = INVENTED_CASES.find(matches);
   if (invented === undefined) throw new Error('The demonstration has no such case.');
-  return new CasesLoader(api, baseline, () => new Date()).loadOne({ ...invented, name: newName() }, number);
-}
-
-/** Returns a ready case that can be copied. It has no name, because its copies would otherwise be held as the same person. */
-export async function namelessCase(api: PublicApi): Promise<string> {
-  const number = randomUUID();
-  await api.post('olga.officer', '/api/returns', { ...completeFile(), externalReferences: [{ system: FILE_SYSTEM, number }] }, number);
-  return newCase(api, ({ goal }) => goal === 'ready-for-decision', number);
+  return new CasesLoader(api, baseline, () => new Date()).loadOne({ ...invented, name: newName(), ...changes }, number);
 }
 
 export async function newReferral(api: PublicApi): Promise<string> {

@@ -27,7 +27,8 @@ const MAX_VALUES = 2;
 /** The first data protection officer belongs to no authority, and so has no cases. */
 const USERS = (Object.keys(DEMO_USERS) as DemoUserName[]).filter((user) => user !== 'dora.dpo');
 
-export const isEmpty = ({ answer }: Read): boolean => /^(\{"\w+":)?\[\](,"next\w*":null)?\}?$/.test(answer);
+/** The answer is an empty list, holds nothing else, or is a page without items. */
+export const isEmpty = ({ answer }: Read): boolean => /^(\{"\w+":)?\[\]\}?$|^\{[^{]*"items":\[\]/.test(answer);
 
 /** One user for each permitted role. The permission table names the usual role first. */
 function usersFor({ act }: Operation): DemoUserName[] {
@@ -63,7 +64,7 @@ function pathsOf(operation: Operation, given: Given, earlier: readonly Read[]): 
   const query = operation.parameters
     .filter((parameter) => parameter.in === 'query' && parameter.required === true)
     .map(({ name, schema = {} }): [string, string] => [name, given.values[name]?.[0] ?? String(sampleOf(schema, {}, name))]);
-  return paths.map((each) => (query.length === 0 ? each : `${each}?${new URLSearchParams(query).toString()}`));
+  return paths.map((each) => (query.length === 0 || each.includes('?') ? each : `${each}?${new URLSearchParams(query).toString()}`));
 }
 
 /** Finds the call with the longest answer for each read operation, and the reason for each operation that has no successful call. */
