@@ -12,12 +12,16 @@ interface Counts {
 /** Counts the cases with an outcome in the period: those of the caller's authority, or all of them for the system. */
 export async function countPeriod(tx: Tx, period: Period): Promise<Counts> {
   const values: unknown[] = [];
+  // With less memory, the cases of many years would be written to disk.
+  await tx.query(`SET LOCAL work_mem = '64MB'`);
   const [counts] = await tx.query<Counts[]>(
-    `WITH counted AS MATERIALIZED ${reportedCases(period, (value) => `$${String(values.push(value))}`)},
-     alike AS (SELECT outcome, destination, gender, age_band, basis, duration, grounds, count(*) FROM counted GROUP BY 1, 2, 3, 4, 5, 6, 7)
+    `WITH alike AS (
+       SELECT outcome, destination, gender, age_band, basis, duration, grounds, count(*), array_agg(date_part('epoch', waited)) AS waits
+         FROM ${reportedCases(period, (value) => `$${String(values.push(value))}`)} c GROUP BY 1, 2, 3, 4, 5, 6, 7)
      SELECT (SELECT coalesce(json_agg(cell), '[]') FROM (
                SELECT r.name AS "table", r.code, c.outcome, sum(c.count) AS count FROM alike c CROSS JOIN LATERAL ${REPORT_ROWS} r GROUP BY 1, 2, 3) cell) AS cells,
-            (SELECT round(extract(epoch FROM percentile_cont(0.5) WITHIN GROUP (ORDER BY waited)) / 86400)::int FROM counted) AS "medianDays"`,
+            (SELECT round(percentile_cont(0.5) WITHIN GROUP (ORDER BY seconds)::numeric / 86400)::int
+               FROM (SELECT unnest(waits) AS seconds FROM alike) w) AS "medianDays"`,
     values,
   );
   if (counts === undefined) throw new Error('counting answers with one row');

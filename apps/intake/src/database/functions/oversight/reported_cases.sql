@@ -64,14 +64,18 @@ BEGIN
     OFFSET 0
   )
   SELECT c.return_id, c.outcome, c.destination_country, c.stated_gender, c.stated_age_band, c.stated_basis,
-    CASE WHEN c.outcome = 'refused' THEN ARRAY(
-      SELECT g.code FROM ground g WHERE c.facts ->> g.fact = g.value AND (g.if_voluntary OR NOT c.own_wish)
-      UNION
-      -- An adverse finding, or a legal bar that is stated. A pending SG-29 only awaits the medical examination.
-      SELECT s.entry ->> 'code'
-      FROM public.risk_review r, jsonb_path_query(r.safeguards, '$.open[*] ? (@.standing == "adverse" && @.effect != "advisory"
-        || @.standing == "pending" && @.effect == "absolute-bar" && @.code != "SG-29")') s (entry)
-      WHERE r.review_id = c.review_id
+    -- This runs for each refusal. `UNION` would clear a hash table every time, and a function in `FROM` would set up a row store.
+    CASE WHEN c.outcome = 'refused' THEN (
+      SELECT coalesce(array_agg(DISTINCT named.code), '{}')
+      FROM (
+        SELECT g.code FROM ground g WHERE (g.if_voluntary OR NOT c.own_wish) AND c.facts ->> g.fact = g.value
+        UNION ALL
+        -- An adverse finding, or a legal bar that is stated. A pending SG-29 only awaits the medical examination.
+        SELECT jsonb_path_query(r.safeguards, '$.open[*] ? (@.standing == "adverse" && @.effect != "advisory"
+          || @.standing == "pending" && @.effect == "absolute-bar" && @.code != "SG-29")') ->> 'code'
+        FROM public.risk_review r
+        WHERE r.review_id = c.review_id
+      ) named
     ) END,
     c.waited
   FROM counted c;
