@@ -2,6 +2,7 @@ import { RETURN_STATES, ROLES } from '@safeguard/contracts';
 import type { ReturnState, Role } from '@safeguard/contracts';
 import { refusedDuring, relationsOf } from '@safeguard/identity';
 import type { Act } from '@safeguard/identity';
+import { baselineInterview } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
 import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -149,13 +150,14 @@ async function answer(each: Attempt): Promise<string> {
 
 /** The required query parameters. */
 const QUERIES: readonly (readonly [of: RegExp, query: string])[] = [
-  [/^get .*\/(identity|letter|files\/\{fileId\}|copy|journeys\/\{journeyId\})$/, '?purpose=oversight'],
+  [/^get .*\/(identity|letter|\{caseRef\}\/files\/\{fileId\}|copy|journeys\/\{journeyId\})$/, '?purpose=oversight'],
   [/^post .*\/copy$/, '?redacted=true'],
   [/^get .*\/access\/elsewhere$/, '?userId=somebody'],
 ];
 const TAKES_A_FILE = /^post .*\/(files|copy|receipt|interview\/form)$/;
-/** Valid bodies that cannot be generated, because the request schema does not state all their rules. */
+/** Valid bodies that `sampleOf` cannot generate from the request schema. */
 const BODIES: Readonly<Record<string, object>> = {
+  'POST /api/returns/{caseRef}/interview': baselineInterview(),
   'POST /api/returns/{caseRef}/stop/end': { reasons: 'The threat was assessed, and no longer exists.' },
   'POST /api/returns/{caseRef}/senior-review': {
     outcome: 'favourable',
