@@ -143,6 +143,18 @@
     also: [SG-25, SG-30, SG-31, SG-32, SG-44]
     open: { SG-22: unanswered, SG-40: unanswered }
     services: [SV-12, SV-13, SV-14]
+- id: child-care-without-travel-plan
+  title: Care is confirmed in writing, but there is no travel plan and no record of litigation
+  why: The care arrangements do not depend on them. Another safeguard asks for the travel plan.
+  like: child-all-done
+  without: [EV-10, EV-22]
+  expect:
+    individual: high
+    overall: high
+    factors: [RF-07]
+    also: [SG-30, SG-31, SG-32, SG-44]
+    open: { SG-35: unanswered }
+    services: [SV-12, SV-13, SV-14]
 - id: child-household-unseen
   title: Nobody has seen the household that the child would go to
   like: child-all-done

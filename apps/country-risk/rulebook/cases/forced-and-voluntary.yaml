@@ -113,6 +113,11 @@
   title: Reception was verified only after the decision
   facts: { <<: *child, receptionVerifiedFirst: no }
   expect: { <<: *of-child, open: { SG-32: adverse } }
+- id: reception-verified-later-under-pressure
+  title: The child agreed to go under pressure, and reception was verified only after the decision
+  why: The return counts as forced, so reception must have been verified first.
+  facts: { <<: *child, returnBasis: assisted-voluntary, coercionSigns: yes, receptionVerifiedFirst: no }
+  expect: { <<: *of-child, open: { SG-24: adverse, SG-32: adverse } }
 - id: decision-ignored-accompanying-child
   title: A mother is removed with her child, by a decision that ignored the child
   facts: { <<: *forced, dependentChildren: yes, bestInterestsOutcome: for-return, decisionWeighedChild: no }

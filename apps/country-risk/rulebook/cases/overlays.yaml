@@ -228,6 +228,20 @@
   asOf: '2026-03-10'
   facts: { departurePeriod: not-set }
   expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03, SG-DE-04], open: { SG-DE-01: pending } }
+- id: germany-period-not-set-indicators
+  title: Germany, no period was set, although indicators of trafficking were noted
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: not-set, identificationStatus: indicators-noted, illegalEmploymentIndicated: no }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03, SG-DE-04], open: { SG-16: pending, SG-DE-01: pending } }
+- id: germany-period-not-set-grounds
+  title: Germany, no period was set, although there are reasonable grounds to presume trafficking
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: not-set, identificationStatus: reasonable-grounds, illegalEmploymentIndicated: no }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03, SG-DE-04], open: { SG-16: pending, SG-DE-01: pending } }
 - id: germany-no-indications
   title: Germany, no period was set, because there were no concrete indications
   like: germany-period-ended
