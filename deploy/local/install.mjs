@@ -3,26 +3,32 @@ import { createHash, randomBytes } from 'node:crypto';
 import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { buildConsole } from './build/console-bundle.mjs';
+import { buildConsole, compressConsole } from './build/console-bundle.mjs';
+import { readLock, withoutTools } from './build/lock-file.mjs';
 import { isHeld } from './runtime/lock.mjs';
 import { installLockedPackages } from './build/locked-packages.mjs';
-import { runToEnd } from './runtime/processes.mjs';
+import { allEnded, runToEnd } from './runtime/processes.mjs';
 
 export const REPOSITORY = fileURLToPath(new URL('../../', import.meta.url));
 /** An installed package is already built, and has no sources to build from. */
 export const IS_PACKAGE = !existsSync(join(REPOSITORY, 'apps'));
+const COMPILE = fileURLToPath(new URL('./build/compile.mjs', import.meta.url));
 const BUNDLE = fileURLToPath(new URL('./build/bundle.mjs', import.meta.url));
 const SOURCES = ['apps', 'libs'];
 const API_DOCUMENT = 'docs/openapi.json';
 /** What tests alone need is not built, but stays part of the tree the tests run on. */
 const NOT_BUILT = /\.(spec|e2e-spec|d)\.m?ts$|\/tsconfig\.[a-z]+\.json$|^libs\/testing\//;
 
+/** The option that leaves out the tools for tests and checks, which are half of all packages. */
+export const WITHOUT_TOOLS = { tools: false };
+
+const wantedLock = (root, { tools = true } = {}) => (tools ? readLock(root) : withoutTools(readLock(root)));
+
 /** Compares what is installed with what is locked: npm notes it in `node_modules/.package-lock.json`. */
-export function installIsCurrent(root = REPOSITORY) {
+export function installIsCurrent(root = REPOSITORY, options) {
   try {
-    const read = (file) => JSON.parse(readFileSync(join(root, file), 'utf8')).packages;
-    const [locked, installed] = [read('package-lock.json'), read('node_modules/.package-lock.json')];
-    return Object.entries(locked).every(([path, { version, optional, link }]) => {
+    const installed = JSON.parse(readFileSync(join(root, 'node_modules/.package-lock.json'), 'utf8')).packages;
+    return Object.entries(wantedLock(root, options).packages).every(([path, { version, optional, link }]) => {
       if (path === '' || link) return true;
       return installed[path] ? installed[path].version === version : optional === true;
     });
@@ -31,7 +37,7 @@ export function installIsCurrent(root = REPOSITORY) {
   }
 }
 
-/** Raised before anything is touched: `npm ci` begins by deleting `node_modules`. */
+/** Raised before anything is touched: installing replaces `node_modules`. */
 export class InstallRefused extends Error {}
 
 /** What would be deleted may belong to another clone, or be what a running system runs on. */
@@ -43,6 +49,7 @@ async function refuseToHarm(root) {
         'remove the link, or install there yourself.',
     );
   }
+  if (installIsCurrent(root, WITHOUT_TOOLS)) return; // only tools are added, so a running system keeps the same packages
   let holder;
   try {
     holder = JSON.parse(readFileSync(join(root, '.data/start.lock'), 'utf8'));
@@ -54,9 +61,9 @@ async function refuseToHarm(root) {
   }
 }
 
-export async function install(root = REPOSITORY) {
+export async function install(root = REPOSITORY, options) {
   await refuseToHarm(root);
-  await installLockedPackages(root);
+  await installLockedPackages(root, wantedLock(root, options));
 }
 
 function* filesOf(root, folder) {
@@ -79,7 +86,7 @@ export function sourcesDigest(root = REPOSITORY) {
       .update(`${file}\0`)
       .update(readFileSync(join(root, file)))
       .update('\0');
-  return digest.update(readFileSync(BUNDLE)).digest('hex');
+  return digest.update(readFileSync(COMPILE)).update(readFileSync(BUNDLE)).digest('hex');
 }
 
 export function buildIsCurrent(root = REPOSITORY) {
@@ -90,9 +97,19 @@ export function buildIsCurrent(root = REPOSITORY) {
   }
 }
 
+/** What is not TypeScript (rulebook, workbook, pages) is copied to the same place, so that code finds it relative to itself. */
+async function buildServices(root, files, to) {
+  await runToEnd(process.execPath, [COMPILE, to, ...files.filter((name) => name.endsWith('.ts'))], { cwd: root });
+  await runToEnd(process.execPath, [BUNDLE, to], { cwd: root });
+  for (const file of [API_DOCUMENT, ...files.filter((name) => !name.endsWith('.ts'))]) {
+    mkdirSync(dirname(join(to, file)), { recursive: true });
+    copyFileSync(join(root, file), join(to, file));
+  }
+}
+
 /**
  * Compiles into a folder aside and swaps it in, so that `dist/` never holds half a build or files whose source is gone.
- * What is not TypeScript (rulebook, workbook, pages) is copied to the same place, so that code finds it relative to itself.
+ * The console works without `compressConsole`, which takes longer than building it.
  */
 export async function build(root = REPOSITORY) {
   const digest = sourcesDigest(root);
@@ -101,18 +118,12 @@ export async function build(root = REPOSITORY) {
   const fresh = join(root, `dist.${randomBytes(4).toString('hex')}.tmp`);
   const old = `${fresh}.old`;
   try {
-    const swc = join(root, 'node_modules/@swc/cli/bin/swc.js');
-    const ignored = '**/*.spec.ts,**/*.d.ts,libs/testing/**,apps/console/**';
-    await runToEnd(process.execPath, [swc, ...SOURCES, '-d', fresh, '--ignore', ignored, '--quiet'], { cwd: root });
-    await runToEnd(process.execPath, [BUNDLE, fresh], { cwd: root });
-    if (ofConsole.length > 0) {
-      const sources = ['package-lock.json', ...ofConsole, ...files.filter((name) => name.startsWith('libs/contracts/src/vocabulary/'))];
-      await buildConsole(root, sources, { built: join(root, 'dist/console'), to: join(fresh, 'console') });
-    }
-    for (const file of [API_DOCUMENT, ...files.filter((name) => !name.endsWith('.ts') && !OF_CONSOLE.test(name))]) {
-      mkdirSync(dirname(join(fresh, file)), { recursive: true });
-      copyFileSync(join(root, file), join(fresh, file));
-    }
+    const ofServices = files.filter((name) => !OF_CONSOLE.test(name));
+    const sources = ['package-lock.json', ...ofConsole, ...files.filter((name) => name.startsWith('libs/contracts/src/vocabulary/'))];
+    await allEnded([
+      buildServices(root, ofServices, fresh),
+      ofConsole.length > 0 && buildConsole(root, sources, { built: join(root, 'dist/console'), to: join(fresh, 'console') }),
+    ]);
     writeFileSync(join(fresh, '.sources'), digest);
     if (existsSync(join(root, 'dist'))) renameSync(join(root, 'dist'), old);
     renameSync(fresh, join(root, 'dist'));
@@ -123,16 +134,19 @@ export async function build(root = REPOSITORY) {
 }
 
 /** Installs and builds whatever is out of date. Returns whether it built. */
-export async function bringUpToDate(report) {
+export async function bringUpToDate(report, options) {
   if (IS_PACKAGE) return false;
-  if (!installIsCurrent()) {
+  if (!installIsCurrent(REPOSITORY, options)) {
     report('Installing dependencies …');
-    await install();
+    await install(REPOSITORY, options);
   }
-  if (buildIsCurrent()) return false;
-  report('Building …');
-  await build();
-  return true;
+  const isOutdated = !buildIsCurrent();
+  if (isOutdated) {
+    report('Building …');
+    await build();
+  }
+  await compressConsole(REPOSITORY);
+  return isOutdated;
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

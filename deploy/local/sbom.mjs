@@ -4,6 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { neededBy } from './build/lock-file.mjs';
 
 const { packages } = JSON.parse(readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'));
 const shipped = Object.keys(packages).filter((path) => !packages[path].dev && !packages[path].link);
@@ -25,18 +26,10 @@ function component(path) {
   };
 }
 
-/** Where Node finds a package from `path`: in the nearest `node_modules` that has it. */
-function found(path, name) {
-  if (path === '') return `node_modules/${name}`;
-  const below = `${path}/node_modules/${name}`;
-  return below in packages ? below : found(path.split('/node_modules/').slice(0, -1).join('/node_modules/'), name);
-}
-
-function neededBy(path) {
-  const { dependencies, optionalDependencies, peerDependencies } = packages[path];
-  const paths = Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }).map((name) => found(path, name));
-  return paths.filter((each) => shipped.includes(each)).map(refOf);
-}
+const dependenciesOf = (path) =>
+  neededBy(packages, path)
+    .filter((each) => shipped.includes(each))
+    .map(refOf);
 
 /** One version may lie in several places. The project itself comes first. */
 const copies = [...new Set(shipped.map(refOf))].map((ref) => shipped.filter((path) => refOf(path) === ref));
@@ -48,6 +41,6 @@ const bom = {
   version: 1,
   metadata: { timestamp: new Date().toISOString(), component: application },
   components,
-  dependencies: copies.map((paths) => ({ ref: refOf(paths[0]), dependsOn: [...new Set(paths.flatMap(neededBy))] })),
+  dependencies: copies.map((paths) => ({ ref: refOf(paths[0]), dependsOn: [...new Set(paths.flatMap(dependenciesOf))] })),
 };
 console.log(JSON.stringify(bom, null, 2));

@@ -10,6 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { changedFiles, quickSpecs } from '../../test/runner/changes.mjs';
 import { inRepository, projectOf, PROJECTS, specFiles, suiteOf } from '../../test/runner/projects.mjs';
+import { compressConsole } from './build/console-bundle.mjs';
 import { chromium } from './servers/chromium.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
 import { postgresPrograms } from './servers/postgres-programs.mjs';
@@ -191,13 +192,18 @@ function chooseSeed() {
   say(`Random cases are drawn by seed ${process.env.TEST_SEED}: TEST_SEED=${process.env.TEST_SEED} draws them again.`);
 }
 
+async function completeBuild() {
+  if (!buildIsCurrent()) await step('Building', () => build());
+  await step('Compressing the console', () => compressConsole(REPOSITORY));
+}
+
 async function main(args) {
   const began = Date.now();
   chooseSeed();
   const fetching = args.length === 0 || args[0] === '--extended' ? fetchProgramsMeanwhile() : undefined;
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
   const { checks, jestArgs, needsBuild } = plan(args);
-  const building = !needsBuild || buildIsCurrent() ? Promise.resolve() : step('Building', () => build());
+  const building = needsBuild ? completeBuild() : Promise.resolve();
   if (checks.length > 0) await step('Generating the API types', () => runToEnd(process.execPath, [API_TYPES]));
   const failedChecks = await runChecks(checks, building);
   await building;

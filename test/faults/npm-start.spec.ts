@@ -1,8 +1,20 @@
 import { spawn, spawnSync } from 'node:child_process';
-import type { SpawnSyncReturns } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import type { ChildProcess, SpawnSyncReturns } from 'node:child_process';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { Browser, FULL_RUN, inFullRun, until } from '@safeguard/testing';
 import { dataFolder, newPassword, startPostgres } from '../../deploy/local/servers/postgres.mjs';
 import { commandLine, ended, isAlive, pause } from '../../deploy/local/runtime/processes.mjs';
@@ -51,6 +63,44 @@ function resetWithAnswer(answer: string, env: NodeJS.ProcessEnv): SpawnSyncRetur
     timeout: 120_000, // Without a timeout, a run that unexpectedly starts the system would never return.
   });
 }
+
+describe('npm start in a new clone', () => {
+  /** Stands in for npm: waits for the file `fail` beside it, and then fails. */
+  const WAITING_NPM = `
+    import { existsSync } from 'node:fs';
+    import { setTimeout as pause } from 'node:timers/promises';
+    while (!existsSync(new URL('fail', import.meta.url))) await pause(100);
+    throw new Error('The registry is down.');`;
+
+  inFullRun('starts the servers during the installation, and stops them when it fails or is interrupted', async () => {
+    const clone = mkdtempSync(join(tmpdir(), 'safeguard-clone-'));
+    for (const path of ['deploy/local', 'package.json', 'package-lock.json']) cpSync(path, join(clone, path), { recursive: true });
+    mkdirSync(join(clone, 'apps'));
+    writeFileSync(join(clone, 'npm.js'), WAITING_NPM);
+    const env = {
+      ...process.env,
+      NODE_OPTIONS: '',
+      DATABASE_URL: '',
+      AMQP_URL: '',
+      SAFEGUARD_DATA: '',
+      npm_execpath: join(clone, 'npm.js'),
+    };
+    const startUntil = async (end: (start: ChildProcess) => void): Promise<unknown[]> => {
+      const start = spawn(process.execPath, ['deploy/local/start.mjs'], { cwd: clone, env });
+      const output = text(start.stdout);
+      await until(() => processesOf(join(clone, '.data/rabbitmq')).length > 0, 120_000, 'the broker');
+      end(start);
+      await ended(start);
+      return [start.exitCode, await output, processesOf(clone), existsSync(join(clone, 'node_modules'))];
+    };
+    expect(await startUntil((start) => start.kill('SIGINT'))).toEqual([130, expect.stringContaining('Stopped.'), [], false]);
+    const failed = await startUntil(() => {
+      writeFileSync(join(clone, 'fail'), '');
+    });
+    expect(failed).toEqual([1, expect.stringMatching(/Not started\.[^]*The registry is down\./), [], false]);
+    for (const path of [dataFolder(join(clone, '.data/postgres')), clone]) rmSync(path, { recursive: true, force: true });
+  });
+});
 
 describe('npm start', () => {
   const folder = mkdtempSync(join(tmpdir(), 'safeguard-one-command-'));

@@ -5,6 +5,7 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { rolldown } from 'rolldown';
+import { forEachAtOnce } from '../runtime/processes.mjs';
 import { DATABASES } from '../runtime/services.mjs';
 
 /**
@@ -79,5 +80,6 @@ async function bundleMigrations(built) {
 const [built] = process.argv.slice(2);
 const apps = join(built, 'apps');
 const mains = existsSync(apps) ? readdirSync(apps).map((app) => join(apps, app, 'src/main.js')) : [];
-for (const main of mains.filter((file) => existsSync(file))) await bundle(main, built);
+// Two at a time, because much of a bundle's work runs on one core. More would need too much memory.
+await forEachAtOnce(mains.filter(existsSync), 2, (main) => bundle(main, built));
 await bundleMigrations(built);

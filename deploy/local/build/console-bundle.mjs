@@ -4,7 +4,8 @@ import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress } from 'node:zlib';
-import { runToEnd } from '../runtime/processes.mjs';
+import { replaceFile } from '../runtime/atomic-file.mjs';
+import { forEachAtOnce, runToEnd } from '../runtime/processes.mjs';
 
 const compress = promisify(brotliCompress);
 const WORTH_IT = /\.(js|css|svg)$/;
@@ -29,12 +30,13 @@ export async function buildConsole(root, sources, { built, to }) {
     cwd: root,
     env: { ...process.env, NODE_ENV: 'production' },
   });
-  const files = readdirSync(join(to, 'assets')).filter((name) => WORTH_IT.test(name));
-  await Promise.all(
-    files.map(async (name) => {
-      const file = join(to, 'assets', name);
-      writeFileSync(`${file}.br`, await compress(readFileSync(file)));
-    }),
-  );
   writeFileSync(join(to, '.sources'), digest);
+}
+
+/** Adds the compressed copies that are missing. Until a file has one, the gateway serves the file itself. */
+export async function compressConsole(root, { atOnce = 4 } = {}) {
+  const assets = join(root, 'dist/console/assets');
+  const files = readdirSync(assets).map((name) => join(assets, name));
+  const missing = files.filter((file) => WORTH_IT.test(file) && !existsSync(`${file}.br`));
+  await forEachAtOnce(missing, atOnce, async (file) => replaceFile(`${file}.br`, await compress(readFileSync(file)), 0o666));
 }

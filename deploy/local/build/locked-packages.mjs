@@ -24,31 +24,37 @@ function withAddresses(lock, registry) {
   return { ...lock, packages: Object.fromEntries(packages) };
 }
 
-/** In a folder aside, so that the addresses of this machine never get into the clone's lock file. */
-async function installByAddresses(root) {
-  const registry = /^https?:\/\/\S+?(?=\/?$)/m.exec(await npm(root, ['config', 'get', 'registry']))[0];
-  const lock = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'));
+/** The clone's `package.json` with the development dependencies of `lock`, which may be fewer. */
+function manifestFor(root, lock) {
+  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  return { ...manifest, devDependencies: lock.packages[''].devDependencies };
+}
+
+/** In a folder aside, so that the addresses of this machine never get into the clone's lock file, and a running system keeps its packages. */
+async function installAside(root, lock) {
   const aside = join(root, '.cache/installing');
   rmSync(aside, { recursive: true, force: true }); // of an interrupted try
   mkdirSync(aside, { recursive: true });
   try {
-    for (const file of ['package.json', '.npmrc']) if (existsSync(join(root, file))) copyFileSync(join(root, file), join(aside, file));
-    writeFileSync(join(aside, 'package-lock.json'), JSON.stringify(withAddresses(lock, registry)));
+    if (existsSync(join(root, '.npmrc'))) copyFileSync(join(root, '.npmrc'), join(aside, '.npmrc'));
+    writeFileSync(join(aside, 'package.json'), JSON.stringify(manifestFor(root, lock)));
+    writeFileSync(join(aside, 'package-lock.json'), JSON.stringify(lock));
     await npm(aside, CLEAN_INSTALL, 'SIGKILL'); // asked politely, it unpacks everything first; nothing here is worth waiting for
-    rmSync(join(root, 'node_modules'), { recursive: true, force: true });
+    if (existsSync(join(root, 'node_modules'))) renameSync(join(root, 'node_modules'), join(aside, 'replaced'));
     renameSync(join(aside, 'node_modules'), join(root, 'node_modules'));
   } finally {
     rmSync(aside, { recursive: true, force: true });
   }
 }
 
-/** Replaces `node_modules` by what is locked. Throws what a plain `npm ci` says, when that fails too. */
-export async function installLockedPackages(root) {
+/** Replaces `node_modules` by the packages of `lock`. Throws what `npm ci` says without the addresses, when that fails too. */
+export async function installLockedPackages(root, lock) {
   try {
-    await installByAddresses(root);
+    const registry = /^https?:\/\/\S+?(?=\/?$)/m.exec(await npm(root, ['config', 'get', 'registry']))[0];
+    await installAside(root, withAddresses(lock, registry));
   } catch (error) {
     // Somebody ended it: they want no other try. Else this registry may keep its packages at other addresses.
     if (error.signal) throw error;
-    await npm(root, CLEAN_INSTALL);
+    await installAside(root, lock);
   }
 }

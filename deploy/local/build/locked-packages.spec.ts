@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { install, installIsCurrent } from '../install.mjs';
+import { install, installIsCurrent, WITHOUT_TOOLS } from '../install.mjs';
 import { abandonPrograms } from '../runtime/processes.mjs';
 
 const NAME = '@some/part';
@@ -71,6 +71,24 @@ describe('installing locked packages', () => {
     expect(installIsCurrent(root)).toBe(true);
     expect(asked).toEqual([USUAL]);
     expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).toBe(lock);
+  });
+
+  test('installs no tools for a start, and adds them while that start is running', async () => {
+    publish(USUAL, archive);
+    const { [`node_modules/${NAME}`]: part } = (JSON.parse(lock) as { packages: Record<string, object> }).packages;
+    const own = { dependencies: { [NAME]: '1.0.0' }, devDependencies: { jest: `npm:${NAME}@1.0.0` } };
+    const packages = { '': own, [`node_modules/${NAME}`]: part, 'node_modules/jest': { ...part, name: NAME, dev: true } };
+    writeFileSync(join(root, 'package.json'), JSON.stringify(own));
+    writeFileSync(join(root, 'package-lock.json'), JSON.stringify({ lockfileVersion: 3, packages }));
+    await install(root, WITHOUT_TOOLS);
+    expect([installIsCurrent(root, WITHOUT_TOOLS), installIsCurrent(root)]).toEqual([true, false]);
+
+    const running = spawn(process.execPath, ['-e', "setInterval(() => undefined, 1e6); console.log('up')", 'deploy/local/start.mjs']);
+    await once(running.stdout, 'data');
+    mkdirSync(join(root, '.data'));
+    writeFileSync(join(root, '.data/start.lock'), JSON.stringify({ pid: running.pid }));
+    await install(root).finally(() => running.kill('SIGKILL'));
+    expect([installIsCurrent(root, WITHOUT_TOOLS), installIsCurrent(root)]).toEqual([true, true]);
   });
 
   test('finds packages in a registry that uses other download paths', async () => {

@@ -15,12 +15,13 @@ import {
   secretsOf,
 } from './data-folder.mjs';
 import { loadDemoCases, planDemoCases } from './demo-cases.mjs';
-import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, IS_PACKAGE } from '../install.mjs';
+import { compressConsole } from '../build/console-bundle.mjs';
+import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, IS_PACKAGE, REPOSITORY, WITHOUT_TOOLS } from '../install.mjs';
 import { AlreadyRunning, takeLock } from './lock.mjs';
 import { brokerAccounts, PORTS, SERVICES } from './services.mjs';
 import { claimPort } from './ports.mjs';
 import { claimPublicPorts, PortRefused } from './public-ports.mjs';
-import { abandonPrograms, killServers, pause, ProgramFailed } from './processes.mjs';
+import { abandonPrograms, allEnded, killServers, pause, ProgramFailed } from './processes.mjs';
 import { asTyped, paint, say, step } from './progress.mjs';
 import { endLeftoverBroker } from '../servers/rabbitmq.mjs';
 import { dataFolder, endLeftoverPostgres } from '../servers/postgres.mjs';
@@ -61,15 +62,16 @@ async function reset(layout, options, goOn) {
 async function prepare(goOn) {
   goOn();
   if (IS_PACKAGE) return;
-  if (!installIsCurrent()) await step('Installing dependencies', () => install());
+  if (!installIsCurrent(REPOSITORY, WITHOUT_TOOLS)) await step('Installing dependencies', () => install(REPOSITORY, WITHOUT_TOOLS));
   goOn();
   if (!buildIsCurrent()) await step('Building', () => build());
   goOn();
 }
 
-/** Database and broker, side by side, each prepared as soon as it is up; what one brought up is undone also when the other fails. */
+/** Starts database and broker beside the installation and the build, then prepares each. What has started is undone if anything fails. */
 async function startServers(layout, secrets, undo, goOn) {
   const { DATABASE_URL, AMQP_URL } = process.env;
+  const built = prepare(goOn);
   let lost;
   const own = async (name, work) => {
     const server = await step(`Starting ${name}`, work).catch((error) => {
@@ -77,25 +79,27 @@ async function startServers(layout, secrets, undo, goOn) {
       throw error;
     });
     undo.add(name, () => server.keeper.stop(), { kill: () => server.keeper.kill() });
+    return server;
+  };
+  const prepareServer = async (title, work) => {
+    await built;
     goOn();
     if (lost) throw lost; // without the other this one is not prepared: what is missing is told at once
-    return server;
+    await step(title, work);
   };
   const database = async () => {
     const url = DATABASE_URL || (await own('PostgreSQL', (doing) => ownDatabase(layout, secrets.postgres, doing))).url;
-    await step('Preparing the databases', () => prepareDatabases(layout, url));
+    await prepareServer('Preparing the databases', () => prepareDatabases(layout, url));
     return url;
   };
   const broker = async () => {
     const { url, control } = AMQP_URL ? { url: AMQP_URL } : await own('RabbitMQ', (doing) => ownBroker(layout, secrets.broker, doing));
     const accounts = control && brokerAccounts(url, secrets);
-    await step('Preparing the queues', () => prepareQueues(url, accounts, control));
+    await prepareServer('Preparing the queues', () => prepareQueues(url, accounts, control));
     return { amqpUrl: url, amqpAccounts: accounts };
   };
-  const results = await Promise.allSettled([database(), broker()]);
-  const failed = results.find(({ status }) => status === 'rejected');
-  if (failed) throw failed.reason;
-  return { databaseUrl: results[0].value, ...results[1].value };
+  const [databaseUrl, amqp] = await allEnded([database(), broker(), built]);
+  return { databaseUrl, ...amqp };
 }
 
 async function claimPorts(layout) {
@@ -124,10 +128,9 @@ async function run(undo, flags, goOn) {
   refuseMovedFolder(layout, process.env);
   planDemoCases(layout, process.env);
   const secrets = secretsOf(layout);
-  await prepare(goOn);
-  const { startMesh } = await import('./start-services.mjs');
   const ports = await claimPorts(layout);
   const servers = await startServers(layout, secrets, undo, goOn);
+  const { startMesh } = await import('./start-services.mjs');
   goOn();
   rememberSettings(layout, process.env);
   const mesh = await startMesh({ layout, secrets, ports, undo, goOn, ...servers });
@@ -136,6 +139,9 @@ async function run(undo, flags, goOn) {
   await mesh.summary(Date.now() - began);
   goOn();
   loadDemoCases(layout, process.env, mesh, undo);
+  compressConsole(REPOSITORY, { atOnce: 1 }).catch((error) =>
+    say(`${paint(33, 'Warning:')} The console was not compressed: ${error.message}`),
+  );
 }
 
 class Stopped extends Error {}

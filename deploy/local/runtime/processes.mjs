@@ -6,6 +6,21 @@ const run = promisify(execFile);
 
 export const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
+/** As `Promise.all`, but a failure is thrown only when all have ended, so that nothing still runs during the clean-up. */
+export async function allEnded(promises) {
+  await Promise.allSettled(promises);
+  return Promise.all(promises);
+}
+
+/** Does `work` for each item, for at most `atOnce` of them at a time. */
+export async function forEachAtOnce(items, atOnce, work) {
+  const waiting = [...items];
+  const oneAfterAnother = async () => {
+    while (waiting.length > 0) await work(waiting.shift());
+  };
+  await Promise.all(Array.from({ length: atOnce }, oneAfterAnother));
+}
+
 export function isAlive(pid) {
   try {
     process.kill(pid, 0);

@@ -1,0 +1,1 @@
+export function compressConsole(root: string, options?: { atOnce?: number }): Promise<void>;

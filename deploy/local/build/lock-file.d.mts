@@ -1,0 +1,5 @@
+export interface Lock {
+  packages: Record<string, object>;
+}
+export function readLock(root: string): Lock;
+export function withoutTools(lock: Lock): Lock;
