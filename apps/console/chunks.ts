@@ -41,6 +41,9 @@ const FIRST_SCREENS: Readonly<Record<string, RegExp>> = {
   'system-status': /\/src\/admin\/operator\/system\/system\.tsx$/,
 };
 
+/** The chunks that run before a start screen appears. */
+export const START_CHUNKS: readonly string[] = ['index', 'frame', 'common', 'parts', ...Object.keys(FIRST_SCREENS)];
+
 /** Large or rarely used modules. Each gets its own chunk, which includes the dependencies that no other module imports. */
 const ON_DEMAND =
   /\/(world-map\.tsx|shapes\.ts|region-select\.tsx|albanian\.ts|unsent(-observations)?\.tsx|observation-form\.tsx|gate-sheet\.tsx)$/;

@@ -4,7 +4,7 @@ import type { Plugin } from 'vite';
 import { albanian } from './albanian.plugin.js';
 import { bounds } from './bounds.plugin.js';
 import { catalogueFileOf, catalogues } from './catalogues.plugin.js';
-import { CHUNKS } from './chunks.js';
+import { CHUNKS, START_CHUNKS } from './chunks.js';
 import { componentStyles } from './component-styles.plugin.js';
 import { menu } from './menu.plugin.js';
 
@@ -54,6 +54,21 @@ const preloadShell: Plugin = {
   },
 };
 
+/**
+ * Makes Chromium compile the start chunks completely, in the background, and cache the result. Otherwise each visit would compile every
+ * function on the main thread, at its first call. The hint must be the file's first line.
+ */
+const compileAhead: Plugin = {
+  name: 'compile-ahead',
+  generateBundle: {
+    order: 'post',
+    handler(_options, bundle) {
+      for (const part of Object.values(bundle))
+        if (part.type === 'chunk' && START_CHUNKS.includes(part.name)) part.code = `//# allFunctionsCalledOnLoad\n${part.code}`;
+    },
+  },
+};
+
 /** Emits an index of each module's chunk for `test/browser/bundle.spec.ts`, because the manifest omits modules that share a chunk. */
 const moduleIndex: Plugin = {
   name: 'module-index',
@@ -76,7 +91,7 @@ export default defineConfig({
     alias: [{ find: /^moment-timezone$/, replacement: 'moment-timezone/builds/moment-timezone-with-data-10-year-range.js' }],
   },
   html: { cspNonce: 'NONCE-OF-THIS-PAGE' },
-  plugins: [albanian, bounds, catalogues, menu, componentStyles, withoutUnusedParts, preloadShell, stylesLast, moduleIndex],
+  plugins: [albanian, bounds, catalogues, menu, componentStyles, withoutUnusedParts, preloadShell, stylesLast, compileAhead, moduleIndex],
   build: {
     outDir: '../../dist/console',
     target: 'es2022',

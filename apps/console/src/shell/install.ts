@@ -12,7 +12,9 @@ async function install(areas: readonly Area[]): Promise<void> {
   const loaded = performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname);
   // oxlint-disable-next-line no-restricted-globals -- the console's own files, and nothing about anybody
   const files = await caches.open(CACHE_NAME);
-  await files.addAll(['/', ...new Set(loaded.filter((path) => path.startsWith('/assets/')))]);
+  const cached = (await files.keys()).map(({ url }) => new URL(url).pathname);
+  // Storing a script again would discard the compiled code that the browser keeps with it.
+  await files.addAll(['/', ...new Set(loaded.filter((path) => path.startsWith('/assets/') && !cached.includes(path)))]);
 }
 
 const INSTALL_DELAY_MS = 3_000;
