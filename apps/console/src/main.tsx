@@ -14,6 +14,6 @@ addEventListener('pageshow', (event) => {
 });
 // The service worker shows the cached page at once, and says so if the server has another one. Insecure origins have no service worker.
 if ('serviceWorker' in navigator) navigator.serviceWorker.addEventListener('message', () => location.reload());
-const ahead = prefetchFirstScreen().catch(() => undefined);
+const ahead = prefetchFirstScreen();
 // Avoids a top-level await, because the app shell imports from this script's chunk, so the two would deadlock.
 void import('./shell/start.js').then(({ start }) => start(place, ahead));

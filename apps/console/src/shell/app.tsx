@@ -21,7 +21,7 @@ const mutationCache = new MutationCache({
 });
 
 /** Only network and server errors are retried, because a rejected request would be rejected again. */
-const queries: QueryClient = new QueryClient({
+export const queries: QueryClient = new QueryClient({
   mutationCache,
   defaultOptions: {
     queries: { staleTime: 5_000, retry: (failures, error) => failures < 2 && (problemOf(error)?.status ?? 503) >= 500 },

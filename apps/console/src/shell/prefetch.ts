@@ -35,6 +35,11 @@ function loadLocaleData(language: string): void {
   new Intl.DisplayNames(language, { type: 'region' }).of('AL');
 }
 
+/** Safari has no idle callbacks. */
+const whenIdle: (work: () => void) => unknown = 'requestIdleCallback' in globalThis ? requestIdleCallback : setTimeout;
+
+const areFilesCached = (): boolean => 'serviceWorker' in navigator && navigator.serviceWorker.controller !== null;
+
 /** A screen with the folder of its area. */
 export type AreaScreen = ScreenRoute & { readonly folder: string };
 
@@ -46,8 +51,10 @@ async function prefetchScreenOf(user: User, language: string): Promise<AreaScree
     for (const screen of screens) {
       const parameters = parametersOf(address, screen.path);
       if (parameters === undefined) continue;
-      prefetchScreenData(screen, parameters);
-      setTimeout(loadLocaleData, 0, language);
+      // Rendering needs the files before the data. Unless they are cached, they get the browser's six connections first.
+      if (areFilesCached()) prefetchScreenData(screen, parameters);
+      else setTimeout(prefetchScreenData, 0, screen, parameters);
+      whenIdle(() => loadLocaleData(language));
       await Promise.all([...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)), screen.load()]);
       return { ...screen, folder };
     }
@@ -55,27 +62,40 @@ async function prefetchScreenOf(user: User, language: string): Promise<AreaScree
   return undefined;
 }
 
+/** Fetches the signed-in user, and remembers their rights for the next visit. */
+async function prefetchUser(): Promise<User | undefined> {
+  const session = await prefetch('/auth/me');
+  if (!session.ok) {
+    if (lastUser() !== undefined) clearPrefetched();
+    forgetUser();
+    return undefined;
+  }
+  const user = (await session.json()) as components['schemas']['SignedInDto'];
+  rememberUser(user);
+  return user;
+}
+
+export interface FirstScreen {
+  /** Undefined if nobody is signed in. */
+  readonly user: Promise<User | undefined>;
+  readonly screen: Promise<AreaScreen | undefined>;
+}
+
 /**
  * Fetches the signed-in user, their screen and its translations in parallel with the app shell. On a slow network, sequential requests
  * would take seconds. A returning user's screen does not even wait for the user. Anything that fails here is fetched again where it is
  * needed, and the error is shown there.
  */
-export async function prefetchFirstScreen(): Promise<AreaScreen | undefined> {
+export function prefetchFirstScreen(): FirstScreen {
   const language = preferredLanguage();
   const translations = Promise.allSettled(['app', 'terms'].map(async (folder) => catalogueOf(folder, language)));
   const expectedUser = lastUser();
   const expectedScreen = expectedUser && prefetchScreenOf(expectedUser, language).catch(() => undefined);
-  const session = await prefetch('/auth/me');
-  if (!session.ok) {
-    forgetUser();
-    if (expectedUser !== undefined) clearPrefetched();
-    return undefined;
-  }
-  const user = (await session.json()) as components['schemas']['SignedInDto'];
-  rememberUser(user);
-  const [screen] = await Promise.all([
-    expectedUser?.rights.join() === user.rights.join() ? expectedScreen : prefetchScreenOf(user, language),
-    translations,
-  ]);
-  return screen;
+  const user = prefetchUser().catch(() => undefined);
+  const screen = user.then(async (found) => {
+    if (found === undefined) return undefined;
+    const isExpected = expectedUser?.rights.join() === found.rights.join();
+    return (await Promise.all([isExpected ? expectedScreen : prefetchScreenOf(found, language), translations]))[0];
+  });
+  return { user, screen: screen.catch(() => undefined) };
 }

@@ -1,8 +1,11 @@
 import { useQueryClient } from '@tanstack/react-query';
+import type { QueryClient } from '@tanstack/react-query';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, useSessionOf } from '../shared/api/client.js';
 import { problemOf } from '../shared/api/problem.js';
+import { restoreDrafts } from '../shared/offline/device-drafts.js';
+import { EncryptedStorage } from '../shared/ui/encrypted-storage.js';
 import { Loading } from '../shared/ui/loading.js';
 import { Console } from './console.js';
 import { SignInRequired } from './sign-in-required.js';
@@ -22,6 +25,13 @@ let pageUserKeys: Me['keepingKeys'] | undefined;
 
 /** If a different user signs in, the page restarts without the previous user's data or input. */
 const isDifferentUser = ({ keepingKeys }: Me): boolean => pageUserKeys?.some((key) => keepingKeys.includes(key)) === false;
+
+/** Reads the prefetched session and restores its drafts, so that the first render shows the screen and not two loading indicators. */
+export async function preloadSession(queries: QueryClient): Promise<void> {
+  const me = await queries.query(api.queryOptions('get', '/auth/me', {}, { networkMode: 'always', retry: false }));
+  pageUserKeys = me.keepingKeys;
+  await restoreDrafts(new EncryptedStorage(me.keepingKeys, me.keepingMark));
+}
 
 /** Switches to the organisation's language where that applies. Returns false until it has, so that no form starts in English. */
 function useOrganisationLanguage(me: Me | undefined): boolean {

@@ -23,7 +23,9 @@ const COLUMNS = [
   { name: 'deadline', width: 4.75, orders: ['deadline', '-deadline'] },
 ] as const satisfies readonly { name: string; width?: number; orders?: readonly [Order, Order] }[];
 
-const ROW_HEIGHT = 46;
+const isPhone = matchMedia('(width < 57rem)');
+/** On a phone each row is a card. With a table row's height as the estimate, the first render would draw three screens of them. */
+const estimatedRowHeight = (): number => (isPhone.matches ? 120 : 46);
 
 export type SelectedRows = ReadonlyMap<string, Summary>;
 
@@ -91,7 +93,7 @@ export function WorklistTable({ rows, more, sorting, choosing }: Props) {
   const { may, userId } = useMe();
   const enabled = may('support-request.send');
   const inDoubt = api.useQuery('get', '/api/support-requests/in-doubt', {}, { enabled, refetchInterval: DOUBT_POLL_MS }).data?.caseRefs;
-  const visible = useVisibleRows<Summary, HTMLTableSectionElement>(rows, ({ caseRef }) => caseRef, ROW_HEIGHT, more);
+  const visible = useVisibleRows<Summary, HTMLTableSectionElement>(rows, ({ caseRef }) => caseRef, estimatedRowHeight, more);
   const { container, shown, measure, height, isPrinting } = visible;
   const hasNames = rows.some(({ name }) => name !== null);
   // A column without any value is left out, as the deadlines are among ended cases.

@@ -61,7 +61,8 @@ const folders: BackendModule = {
       ([bundle]) => {
         // Register the bundle's other namespaces too, so that no part of the screen suspends while waiting for them.
         for (const [name, strings] of Object.entries(bundle))
-          if (name !== namespace && !i18next.hasResourceBundle(language, name)) i18next.addResourceBundle(language, name, strings);
+          if (name !== namespace && !i18next.hasResourceBundle(language, name))
+            i18next.addResourceBundle(language, name, strings, false, false, { skipCopy: true });
         callback(null, bundle[namespace]);
       },
       (error: unknown) => callback(error as Error, null),

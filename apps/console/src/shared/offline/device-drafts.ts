@@ -70,14 +70,21 @@ async function restore(storage: EncryptedStorage): Promise<void> {
 }
 
 let restoring: Promise<void> | undefined;
+let hasRestored = false;
+
+/** Restores the drafts, once for the page. */
+export async function restoreDrafts(storage: EncryptedStorage): Promise<void> {
+  restoring ??= restore(storage).catch(() => undefined);
+  await restoring;
+  hasRestored = true;
+}
 
 /** Restores the drafts and stores each change to them, encrypted. Returns false until the screens can start with their drafts. */
 export function useDeviceDrafts(): boolean {
   const storage = useEncryptedStorage();
-  const [isRestored, setRestored] = useState(false);
+  const [isRestored, setRestored] = useState(hasRestored);
   useEffect(() => {
-    restoring ??= restore(storage).catch(() => undefined);
-    void restoring.then(() => setRestored(true));
+    void restoreDrafts(storage).then(() => setRestored(true));
   }, [storage]);
   // A layout effect runs before the screens' effects, which may already change a draft.
   useLayoutEffect(() => {
