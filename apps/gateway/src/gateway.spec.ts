@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Header, Headers, HttpCode, Module, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { All, Body, Controller, Get, Header, Headers, HttpCode, Module, Param, Post, Query, Req, Res } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { assertEveryHandlerIsDeclared, Allows, CurrentCaller, IdentityModule, Public } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -85,6 +85,9 @@ class GateController {
   }
   @Get('info') @Public() home(): string {
     return 'home';
+  }
+  @All(['interview-links/:token', 'consent-form-links/:token']) @Public() @Header('content-type', 'text/html') form(): string {
+    return '<p>Question</p>'.repeat(200);
   }
   @Post('gate/:token') @HttpCode(200) @Public() async answer(@Body() body: unknown): Promise<string> {
     return String((await postedForm(body)).get('action'));
@@ -185,6 +188,15 @@ describe('the gateway', () => {
     expect(zipped.headers['vary']).toBe('accept-encoding');
     expect(zipped.body.query).toEqual({ text: 'ä'.repeat(1_100) });
     expect([plain.body.query, refused.body.query]).toEqual([zipped.body.query, zipped.body.query]);
+  });
+
+  test.each([
+    ['get', '/api/interview-links/abc', 'gzip'],
+    ['post', '/api/interview-links/abc', undefined],
+    ['get', '/api/consent-form-links/abc', undefined],
+  ] as const)('compresses a page only for a GET request to a route that allows it: %s %s', async (method, path, encoding) => {
+    const { headers, text } = await http()[method](path).set('accept-encoding', 'gzip');
+    expect([headers['content-encoding'], text]).toEqual([encoding, '<p>Question</p>'.repeat(200)]);
   });
 
   test('a service receives only the headers that are meant for it', async () => {

@@ -113,8 +113,9 @@ export class Proxy {
     if (policy !== undefined) reply.header('content-security-policy', policy);
     endWhenUnread(reply);
     reply.code(answer.statusCode).headers(forwardedResponseHeaders(answer.headers));
-    // Only JSON is compressed. It holds no session secrets, so its compressed length cannot leak any.
-    if (!JSON_TYPE.test(String(answer.headers['content-type']))) return reply.send(answer.body);
+    // Only responses without session secrets are compressed, because the compressed length could leak them.
+    const isJson = JSON_TYPE.test(String(answer.headers['content-type']));
+    if (!isJson && !(route.compressesPages === true && request.method === 'GET')) return reply.send(answer.body);
     reply.compress(answer.body);
     return reply;
   }

@@ -18,6 +18,8 @@ export interface ProxyRoute {
   readonly documentBytes?: number;
   /** The content security policy for the responses, if it differs from both the default policy and the policy for signed pages. */
   readonly contentPolicy?: string;
+  /** Set only if the route's pages repeat nothing from a GET request, and hold no secret other than the one in their address. */
+  readonly compressesPages?: true;
   /** The service's response timeout, if it is longer than the default. */
   readonly answerWithinMs?: number;
 }
@@ -51,8 +53,8 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/returns/:caseRef/arrival/retraction', to: 'reintegration-partner', exact: true },
   { path: '/api/returns/:caseRef/concern', to: 'reintegration-partner', exact: true },
   { path: '/api/evidence-links', to: 'intake', isOpen: true, ...FILE, documentBytes: DOCUMENT.limitBytes },
-  { path: '/api/returns/:caseRef/interview/form', to: 'intake', exact: true, ...FILE },
-  { path: '/api/interview-links', to: 'intake', isOpen: true, ...FILE, documentBytes: DOCUMENT.limitBytes },
+  { path: '/api/returns/:caseRef/interview/form', to: 'intake', exact: true, compressesPages: true, ...FILE },
+  { path: '/api/interview-links', to: 'intake', isOpen: true, compressesPages: true, ...FILE, documentBytes: DOCUMENT.limitBytes },
   { path: '/api/consent-form-links', to: 'intake', isOpen: true },
   { path: '/api/counselling-organisations', to: 'intake' },
   { path: '/api/returns/:caseRef/enquiries/:enquiryId/files', to: 'intake', contentPolicy: DOCUMENT_POLICY, ...DOCUMENT },
