@@ -5,7 +5,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 const PATIENCE_MS = 60_000;
 
 /** Calls of somebody who is signed in, as their own browser makes them. */
-async function callsOf(browser, storageState, address) {
+export async function callsOf(browser, storageState, address) {
   const { request } = await browser.newContext({ storageState });
   const { csrfToken } = await (await request.get(`${address}/auth/me`)).json();
   return {

@@ -11,6 +11,8 @@ const DESK = { width: 1_280, height: 900 };
 const PATIENCE_MS = 120_000;
 /** How long somebody reads the worklist before choosing a case. */
 const READING_MS = 5_000;
+/** The first visit caches the files, and the second their compiled code. */
+const EARLIER_VISITS = 2;
 
 async function opened(browser, storageState, { network, viewport, isReturning = false }) {
   // A service worker's requests escape the slow network. A returning user waits for none of them, because the files are cached.
@@ -42,15 +44,25 @@ export async function signedIn(browser, address, user) {
   return { cookies, origins: [] };
 }
 
-/** Timed inside the page, because Playwright's own waiting looks only every half second. */
+/** Timed inside the page, and reported through its console: Playwright's own waiting would run a large script on the slowed processor. */
 function noteCompletion() {
-  const observer = new MutationObserver(() => {
+  const note = () => {
+    globalThis.completeAt = performance.now();
+    console.debug('complete');
+  };
+  const check = () => {
     if (!document.querySelector('main h1') || document.querySelector('main [role=status] .mantine-Loader-root')) return;
     observer.disconnect();
     // First thing after the next frame, so that it has been painted.
-    requestAnimationFrame(() => scheduler.postTask(() => (globalThis.completeAt = performance.now()), { priority: 'user-blocking' }));
+    requestAnimationFrame(() => scheduler.postTask(note, { priority: 'user-blocking' }));
+  };
+  const observer = new MutationObserver(check);
+  // A server-rendered page has its heading long before its end has arrived.
+  document.addEventListener('readystatechange', () => {
+    if (document.readyState !== 'interactive') return;
+    observer.observe(document, { subtree: true, childList: true });
+    check();
   });
-  observer.observe(document, { subtree: true, childList: true });
 }
 
 /**
@@ -60,14 +72,14 @@ function noteCompletion() {
 export async function firstPaint(browser, session, address, { isReturning = false } = {}) {
   const { page, close } = await opened(browser, session, { network: SLOW_4G, viewport: PHONE, isReturning });
   await page.addInitScript(noteCompletion);
-  if (isReturning) {
-    await page.goto(address, { waitUntil: 'commit' });
-    await page.waitForFunction(() => globalThis.completeAt !== undefined, undefined, { polling: 200 });
+  const visit = () =>
+    Promise.all([page.waitForEvent('console', (message) => message.text() === 'complete'), page.goto(address, { waitUntil: 'commit' })]);
+  for (let earlier = 0; isReturning && earlier < EARLIER_VISITS; earlier += 1) {
+    await visit();
     await pause(READING_MS);
     await page.goto('about:blank');
   }
-  await page.goto(address, { waitUntil: 'commit' });
-  await page.waitForFunction(() => globalThis.completeAt !== undefined, undefined, { polling: 200 });
+  await visit();
   const { painted, complete } = await page.evaluate(() => ({
     painted: performance.getEntriesByName('first-contentful-paint')[0].startTime,
     complete: globalThis.completeAt,
@@ -136,7 +148,7 @@ export async function interactions(browser, session, address, caseRef) {
   await page.waitForLoadState('networkidle');
   await page.locator('.case-tabs [href$="/review"]').click();
   await page.locator('#safeguards').waitFor();
-  const parts = page.locator('main .card > div > .disclosure > summary');
+  const parts = page.locator('main .card > div > .disclosure > summary:visible');
   for (let part = 0; part < Math.min(5, await parts.count()); part += 1) await parts.nth(part).click();
   await page.locator('.case-tabs a').first().click();
   await page.locator('#facts').waitFor();

@@ -38,7 +38,7 @@ export async function withFreshSystem({ repository, settings, nodeOptions = '' }
     const pools = Object.fromEntries(CASE_DATABASES.map((name) => [name, poolOf(name)]));
     cleanUps.push(() => Promise.all(Object.values(pools).map((pool) => pool.end())));
     const processes = { ...system.pids, database: database.process.pid, broker: broker.process.pid };
-    return await work({ ...system, database, pools, processes, mailFolder: join(folder, 'data/mail') });
+    return await work({ ...system, database, pools, processes });
   } finally {
     for (const cleanUp of cleanUps.reverse()) await cleanUp();
   }

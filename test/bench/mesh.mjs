@@ -56,6 +56,7 @@ export async function startMesh({ adminUrl, amqpUrl, folder, payload, repository
     address,
     issuer,
     authority,
+    mailFolder: join(folder, 'mail'),
     pids: Object.fromEntries(SERVICES.map((name) => [name, Number(readFileSync(join(folder, `logs/${name}.pid`), 'utf8'))])),
     watch: { amqpUrl, exchange: 'safeguard.events', keys: Object.keys(EVENTS), read: announcement },
     register: async () => {
