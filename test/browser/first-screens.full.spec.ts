@@ -92,7 +92,8 @@ test('an officer filters for forced returns, finds the list unchanged after open
   await page.getByRole('button', { name: textOf('officer:worklist.filter') }).click();
   await page.getByLabel(textOf('officer:register.returnBasis')).selectOption('forced');
   await page.getByLabel(textOf('officer:worklist.officer')).selectOption({ label: 'Omar Officer' });
-  const { items } = (await consoles.system.get('olga.officer', '/api/returns?returnBasis=forced&order=due&names=true')).body;
+  const forced = (await consoles.system.get('olga.officer', '/api/returns?returnBasis=forced&order=due&names=true')).body.items;
+  const items = forced.filter(({ responsibleOfficer }) => responsibleOfficer.endsWith('|omar.officer'));
   const rows = items.map(({ caseNumber, name }) => `${name}\n${caseNumber}`);
   expect(rows.length).toBeGreaterThan(0);
   const isFiltered = () => until(async () => (await column(page, 1)).join() === rows.join());
