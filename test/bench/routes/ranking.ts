@@ -3,7 +3,7 @@ import type { Timings } from './timed-api.js';
 const TARGETS = { p95Ms: 300, growth: 10, pageGrowth: 2 };
 const WORST = 10;
 /** Exports have no time limit. Like writes and figures, they may grow with the data. */
-export const isExport = (name: string): boolean => /export|workbook|template|decision-record$/.test(name);
+export const isExport = (name: string): boolean => /export|workbook|template|whole-file|decision-record$/.test(name);
 /** The warning signs cover a month's evidence, and a proposed publisher shows its impact on every open return. */
 const WHOLE = /^(?!GET)|statistics|figures|overview|counts|signs|\{publisherId\}/;
 
