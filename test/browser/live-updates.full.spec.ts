@@ -290,7 +290,7 @@ describe('live updates of an open page', () => {
     await page.route('**/api/alerts?*', (route) => route.fulfill({ json: { items: incidents() } }));
     await page.addInitScript("Object.defineProperty(document, 'hidden', { value: true, configurable: true })");
     await page.reload();
-    await until(() => page.evaluate<boolean>("performance.getEntries().filter(({ name }) => name.includes('/api/alerts?')).length > 1"));
+    await until(() => page.evaluate<boolean>("performance.getEntries().filter(({ name }) => name.includes('/api/alerts?')).length > 2"));
     items = [
       { ...usual, alertId: '4' },
       ...items,
