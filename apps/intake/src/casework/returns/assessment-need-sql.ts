@@ -39,14 +39,17 @@ const NEEDS_NO_ASSESSOR = `${NO_CONDITION_FAILS}
            ELSE NOT ${hasRecord([INTERVIEW_KIND, ...FULL_PROCEDURE_KINDS])} END
   AND NOT EXISTS (SELECT FROM case_access a WHERE a.return_id = p.return_id AND a.role = 'assessor' AND a.ended_at IS NULL)`;
 
+/** The procedure is looked up last, because that costs more than the rest, and the queue tests every open case. */
+const unlessOwnRequest = (need: AssessmentNeed): string => `CASE WHEN is_own_request(p.return_id) THEN NULL ELSE '${need}' END`;
+
 /** SQL for why the return `p` needs an assessor, or null. A finding of real risk needs no renewal. Only assessors see that a draft exists. */
 export const ASSESSMENT_NEED = `(
   SELECT CASE WHEN ${HAS_UNANSWERED_WARNING} THEN 'warning'
               WHEN p.state <> ALL ('{${BEFORE_DEPARTURE.join(',')}}'::text[]) THEN NULL
               WHEN ${HAS_DRAFT} THEN 'draft'
-              WHEN is_own_request(p.return_id) THEN NULL
-              WHEN filed.revision IS NULL THEN CASE WHEN NOT (${NEEDS_NO_ASSESSOR}) THEN 'missing' END
-              WHEN filed.outcome = 'favourable' AND (${NO_LONGER_COUNTS} OR ${FAILS_REVIEW} OR ${CITES_OUTDATED_REPORT}) THEN 'outdated' END
+              WHEN filed.revision IS NULL THEN CASE WHEN NOT (${NEEDS_NO_ASSESSOR}) THEN ${unlessOwnRequest('missing')} END
+              WHEN filed.outcome = 'favourable' AND (${NO_LONGER_COUNTS} OR ${FAILS_REVIEW} OR ${CITES_OUTDATED_REPORT})
+                THEN ${unlessOwnRequest('outdated')} END
     FROM return_revision v
          LEFT JOIN LATERAL (SELECT e.revision, e.outcome FROM evidence e
                              WHERE e.return_id = p.return_id AND e.kind = 'EV-01'

@@ -27,9 +27,9 @@ const STATED_GROUNDS = JSON.stringify([
 ]);
 
 /** SQL for the cases that the report counts in a period. The report and the lists behind its figures both read them. */
-export const reportedCases = ({ from, to }: Period, bind: BindParameter): string =>
+export const reportedCases = ({ from, to }: Period, bind: BindParameter, withGrounds = true): string =>
   `(SELECT *, ${durationOf('waited')} AS duration
-      FROM reported_cases(${bind(startOf(from))}, ${bind(addDaysTo(startOf(to), 1))}, ${bind(STATED_GROUNDS)}))`;
+      FROM reported_cases(${bind(startOf(from))}, ${bind(addDaysTo(startOf(to), 1))}, ${bind(withGrounds ? STATED_GROUNDS : null)}))`;
 
 /**
  * SQL for the rows in which the reported case `c` counts. It has one row in each table, with two exceptions: only a decision has a time,

@@ -15,7 +15,7 @@ export async function findReported(tx: Tx, query: ListQuery): Promise<string[] |
       : `EXISTS (SELECT FROM ${REPORT_ROWS} r WHERE r.name = ${bind(reportTable)} AND r.code = ${bind(reportRow)})`,
   ];
   const rows = await tx.query<{ id: string }[]>(
-    `SELECT c.return_id AS id FROM ${reportedCases({ from, to }, bind)} c WHERE ${conditions.join(' AND ')}`,
+    `SELECT c.return_id AS id FROM ${reportedCases({ from, to }, bind, reportTable === 'ground')} c WHERE ${conditions.join(' AND ')}`,
     values,
   );
   return rows.map(({ id }) => id);

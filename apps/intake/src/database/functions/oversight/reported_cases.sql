@@ -1,6 +1,7 @@
 -- Lists the cases that had an outcome in a period, each once: by its uncleared departure, or else its last decision, or else its withdrawal.
 -- An officer gets the own authority's cases, and the system gets all. It runs as the owner, because row-level security would check each
 -- joined row again. `stated` lists the facts that are grounds of refusal: [{code, fact, value, if_voluntary}].
+-- If it is null, no grounds are worked out.
 CREATE FUNCTION reported_cases(since timestamptz, before timestamptz, stated jsonb)
 RETURNS TABLE (return_id uuid, outcome text, destination text, gender text, age_band text, basis text, grounds text[], waited interval)
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_custom_plan
@@ -48,7 +49,7 @@ BEGIN
   counted AS (
     SELECT l.return_id, l.outcome, l.review_id, v.destination_country, v.stated_gender, v.stated_age_band, v.stated_basis, v.own_wish,
       -- `#> '{}'` decompresses the facts once for all grounds.
-      CASE WHEN l.outcome = 'refused' THEN v.facts #> '{}' END AS facts,
+      CASE WHEN l.outcome = 'refused' AND stated IS NOT NULL THEN v.facts #> '{}' END AS facts,
       CASE WHEN l.revision IS NOT NULL THEN l.at - p.submitted_at END AS waited
     FROM ranked l
       JOIN public.planned_return p ON p.return_id = l.return_id
@@ -65,7 +66,7 @@ BEGIN
   )
   SELECT c.return_id, c.outcome, c.destination_country, c.stated_gender, c.stated_age_band, c.stated_basis,
     -- This runs for each refusal. `UNION` would clear a hash table every time, and a function in `FROM` would set up a row store.
-    CASE WHEN c.outcome = 'refused' THEN (
+    CASE WHEN c.facts IS NOT NULL THEN (
       SELECT coalesce(array_agg(DISTINCT named.code), '{}')
       FROM (
         SELECT g.code FROM ground g WHERE (g.if_voluntary OR NOT c.own_wish) AND c.facts ->> g.fact = g.value
