@@ -14,7 +14,7 @@ const FRAME = [
 const COMMON = [
   /\/src\/(alerts\/alerts\/notice|shell\/guide)\.tsx$/,
   /\/src\/shared\/ui\/(long-list|fetched-names|account-names|all-pages|printing|remembered|titles)\.tsx?$/,
-  /\/src\/shared\/ui\/(card|more-menu|disclosure)\.tsx$|\/vocabulary\/set-up\.ts$/,
+  /\/src\/shared\/ui\/(card|more-menu|disclosure|notes|text-list|titled-section)\.tsx$|\/vocabulary\/set-up\.ts$/,
   // Partners and monitors send their offline queue from every screen.
   /\/src\/shared\/offline\//,
   // Several start screens share these small modules. Otherwise one start screen would fetch another's chunk for them.

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Stack, Text } from '@mantine/core';
+import { Button, Group, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
@@ -10,6 +10,7 @@ import { toFormValues } from '../../shared/form/fields.js';
 import { useEdits } from '../../shared/form/use-edits.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { useTextFields } from './text-fields.js';
@@ -48,11 +49,7 @@ function TextsForm({ stored }: { readonly stored: components['schemas']['Decisio
         </Group>
       )}
       <ApiForm method="put" path="/api/decision-texts" draftName={DRAFT} fields={fields} initial={recorded} onDone={() => setSaved(true)} />
-      {isSaved && edits === NO_EDITS && (
-        <Alert color="green" role="status">
-          {t('saved')}
-        </Alert>
-      )}
+      {isSaved && edits === NO_EDITS && <Confirmation>{t('saved')}</Confirmation>}
     </Stack>
   );
 }

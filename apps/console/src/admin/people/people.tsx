@@ -8,6 +8,7 @@ import { useAccountName } from '../../shared/ui/account-names.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -55,9 +56,9 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
               <bdi>{email}</bdi>
             </Text>
           )}
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {t(invitation.invitedBy === 'system' ? 'invited-by-command' : 'invited-by', { who: invitedBy, when: format.time(expiresAt) })}
-          </Text>
+          </SideNote>
         </Stack>
         <Badge variant="dot" tt="none">
           {t(`invitation.${state}`)}
@@ -96,9 +97,9 @@ function AccountCard({ account, staff, nameOf }: AccountProps) {
       <Group justify="space-between" align="flex-start">
         <Stack gap={2}>
           <Text fw={600}>{name}</Text>
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {organisationName(organisation)} · {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
-          </Text>
+          </SideNote>
           {invitedBy !== null && (
             <Text size="sm">
               {t(invitedBy === 'system' ? 'account.invited-by-command' : 'account.invited-by', { who: nameOf(invitedBy) })}

@@ -1,7 +1,8 @@
-import { Button, Group, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 /** Creates or revokes a secret URL for the deadline feed, because a calendar program cannot sign in. */
 export function Calendar() {
@@ -10,10 +11,7 @@ export function Calendar() {
   const revoke = api.useMutation('delete', '/api/subscriptions/calendar', { onSuccess: (): void => create.reset() });
   const error = create.error ?? revoke.error;
   return (
-    <section aria-labelledby="calendar">
-      <Title order={2} id="calendar" mb="xs">
-        {t('calendar')}
-      </Title>
+    <TitledSection id="calendar" title={t('calendar')}>
       <Stack maw={560}>
         <Text>{t('calendar.explained')}</Text>
         {create.data !== undefined && (
@@ -38,6 +36,6 @@ export function Calendar() {
           </Button>
         </Group>
       </Stack>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,7 +1,8 @@
-import { Button, Group, List, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Button, Group, List, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
@@ -44,10 +45,7 @@ function ContactList({ role, contacts, mayChange }: ContactListProps) {
   const saveContacts = (next: readonly Contact[]) => (): void =>
     name.mutate({ body: { role, contacts: [...next], replaces: addressesOf(contacts) } });
   return (
-    <section aria-labelledby={`duty-${role}`}>
-      <Title order={2} id={`duty-${role}`} mb="xs">
-        {titleOf(role)}
-      </Title>
+    <TitledSection id={`duty-${role}`} title={titleOf(role)}>
       {contacts.length === 0 && <Text c="dimmed">{t('duty.none')}</Text>}
       <List type="ordered" spacing="xs">
         {contacts.map((contact, index) => (
@@ -88,7 +86,7 @@ function ContactList({ role, contacts, mayChange }: ContactListProps) {
         ))}
       </List>
       {name.error !== null && <ProblemNotice error={name.error} isWrite />}
-    </section>
+    </TitledSection>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Anchor, Button, Group, List, Switch, Text, TextInput, Title } from '@mantine/core';
+import { Anchor, Button, Group, List, Switch, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -10,6 +10,7 @@ import { useDraft } from '../../shared/ui/form-state.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { Calendar } from './calendar.js';
 import { chooseSound, hasSound, playSound } from './sound.js';
 
@@ -39,10 +40,7 @@ function ByMail() {
   const found = api.useQuery('get', '/api/subscriptions');
   const remove = api.useMutation('delete', '/api/subscriptions/{id}');
   return (
-    <section aria-labelledby="mail">
-      <Title order={2} id="mail" mb="xs">
-        {t('mail')}
-      </Title>
+    <TitledSection id="mail" title={t('mail')}>
       <Loaded query={found}>
         {({ items }) => (
           <List mb="xs" spacing="xs">
@@ -93,7 +91,7 @@ function ByMail() {
           },
         ]}
       />
-    </section>
+    </TitledSection>
   );
 }
 
@@ -105,10 +103,7 @@ function QuietHours() {
   const { error } = change;
   const [{ from, to }, setTyped, clearDraft] = useDraft('quiet hours', found.data?.quietHours ?? { from: '', to: '' });
   return (
-    <section aria-labelledby="quiet">
-      <Title order={2} id="quiet" mb="xs">
-        {t('quiet')}
-      </Title>
+    <TitledSection id="quiet" title={t('quiet')}>
       <Text mb="xs">{t('quiet.explained')}</Text>
       <Loaded query={found}>
         {() => (
@@ -146,7 +141,7 @@ function QuietHours() {
           </CheckedForm>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 

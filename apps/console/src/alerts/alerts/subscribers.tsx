@@ -1,10 +1,11 @@
-import { List, Text, Title } from '@mantine/core';
+import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ConfirmAction } from '../../shared/form/confirm-action.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 /** Lets a manager remove a person who has left. Otherwise that person receives alerts for five more weeks. */
 export function Subscribers() {
@@ -17,10 +18,7 @@ export function Subscribers() {
     <Loaded query={found}>
       {() =>
         items.length > 0 && (
-          <section aria-labelledby="subscribers">
-            <Title order={2} id="subscribers" mb="xs">
-              {t('subscribers')}
-            </Title>
+          <TitledSection id="subscribers" title={t('subscribers')}>
             <List spacing="xs" style={{ overflowWrap: 'anywhere' }}>
               {items.map(({ account, userId, addresses }) => {
                 const who = [nameOf(userId), ...addresses].join(' · ');
@@ -39,7 +37,7 @@ export function Subscribers() {
                 );
               })}
             </List>
-          </section>
+          </TitledSection>
         )
       }
     </Loaded>

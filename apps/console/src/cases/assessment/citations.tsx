@@ -1,7 +1,8 @@
-import { Button, Text } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { AnswerOrigin } from '../../countries/information/answer-origin.js';
 import { Provenance, useEntryNotes } from '../../countries/information/source-line.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import type { Citation } from './assessment-view.js';
 import type { Cited } from './part-edit.js';
 
@@ -25,9 +26,9 @@ function AnswerSource({ answer }: { readonly answer: NonNullable<Citation['answe
     <>
       <AnswerOrigin answer={answer} />
       {answer.question !== null && (
-        <Text size="xs" c="dimmed">
+        <SideNote size="xs">
           {t('answerQuestion')}: <bdi>{answer.question}</bdi>
-        </Text>
+        </SideNote>
       )}
     </>
   );

@@ -1,10 +1,11 @@
-import { Anchor, Group, List, Stack, Text, Title } from '@mantine/core';
+import { Anchor, Group, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { PrintButton } from '../../shared/ui/print-button.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { assessmentPath, useAssessment } from './assessment-view.js';
 import type { Assessment, FormPart } from './assessment-view.js';
 import { CHOICES, FIELDS, LINES, useFieldLabels } from './labels.js';
@@ -62,11 +63,7 @@ function BlankForm({ assessment: { questions, form } }: { readonly assessment: A
       <Text>{t('guide.explained')}</Text>
       <Text>{t('guide.readers')}</Text>
       <Title order={2}>{t('guide.ask')}</Title>
-      <List>
-        {OPENING_QUESTIONS.map((question) => (
-          <List.Item key={question}>{t(`guide.ask.${question}`)}</List.Item>
-        ))}
-      </List>
+      <TextList items={OPENING_QUESTIONS.map((question) => t(`guide.ask.${question}`))} />
       <BlankPart kind="account" />
       <Title order={2}>{t('questions')}</Title>
       {questions.map(({ id, type, facts, values }) =>

@@ -1,4 +1,4 @@
-import { Group, Text } from '@mantine/core';
+import { Group } from '@mantine/core';
 import { Fragment, useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
@@ -6,6 +6,7 @@ import { useAccountName } from '../../shared/ui/account-names.js';
 import { Card } from '../../shared/ui/card.js';
 import { updateDraft, useDraft } from '../../shared/ui/form-state.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { draftPartOf } from './assessment-view.js';
@@ -79,9 +80,7 @@ export function PartEditor({ caseRef, assessment, part, title, skipTo, marksMiss
         </StatusBadge>
       ))}
       {stored !== undefined && stored.savedBy !== userId && (
-        <Text size="xs" c="dimmed">
-          {t('saved-by', { who: accountName(stored.savedBy), when: format.time(stored.savedAt) })}
-        </Text>
+        <SideNote size="xs">{t('saved-by', { who: accountName(stored.savedBy), when: format.time(stored.savedAt) })}</SideNote>
       )}
     </Group>
   );

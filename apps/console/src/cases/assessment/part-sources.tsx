@@ -1,8 +1,9 @@
-import { Button, Text } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { InformationSearch } from '../../countries/information/information-search.js';
 import { Card } from '../../shared/ui/card.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import type { FormPart } from './assessment-view.js';
 import { CitableAnswers } from './citable-answers.js';
 import type { Cited } from './part-edit.js';
@@ -37,14 +38,7 @@ export const PartSources = memo(function PartSources({ caseRef, country, topics,
     );
   };
   return (
-    <Card
-      title={t('sources')}
-      aside={
-        <Text size="xs" c="dimmed">
-          {t('sources.silence')}
-        </Text>
-      }
-    >
+    <Card title={t('sources')} aside={<SideNote size="xs">{t('sources.silence')}</SideNote>}>
       <div className="part-sources">
         <button type="button" className="skip-sources" onClick={() => document.getElementById(skipTo)?.focus()}>
           {t('sources.skip')}

@@ -1,8 +1,9 @@
-import { Box, Text } from '@mantine/core';
+import { Box } from '@mantine/core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { Card } from '../../shared/ui/card.js';
 import { useDraft } from '../../shared/ui/form-state.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { FromReferral } from '../case/from-referral.js';
 import type { PlannedReturn } from '../case/planned-return.js';
@@ -39,9 +40,7 @@ export function RiskQuestions({ planned, questions }: { readonly planned: Planne
   };
   return (
     <Card id={headingId(ANSWERS)} title={t('questions')}>
-      <Text size="sm" c="dimmed">
-        {t('questions.explained')}
-      </Text>
+      <SideNote>{t('questions.explained')}</SideNote>
       <SuspensionWarning planned={planned} certainty="may" />
       <div className="risk-questions">
         {questions.filter(isShown).map((question) => (

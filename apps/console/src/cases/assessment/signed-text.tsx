@@ -1,8 +1,9 @@
-import { Alert, List, Text } from '@mantine/core';
+import { List, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Card } from '../../shared/ui/card.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { Caution, SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { PlannedReturn } from '../case/planned-return.js';
@@ -18,10 +19,10 @@ export function SignedBy({ signed: { version, signerName, organisation, signedAt
   const organisationName = useOrganisationName();
   const who = signerName === null ? organisationName(organisation) : `${signerName} (${organisationName(organisation)})`;
   return (
-    <Text size="sm" c="dimmed">
+    <SideNote>
       {t('signed-by', { version, who, when: format.time(signedAt) })}{' '}
       {retracted && <StatusBadge tone="danger">{t('retracted')}</StatusBadge>}
-    </Text>
+    </SideNote>
   );
 }
 
@@ -35,11 +36,11 @@ export function SinceSigning({ planned, assessment }: { readonly planned: Planne
   const isOutdated = planned.facts['assessmentStatus'] === 'outdated';
   if (!isOutdated && signed.outdatedSources + lacking.length === 0) return null;
   return (
-    <Alert color="yellow" role="note">
+    <Caution>
       {isOutdated && <Text size="sm">{t('superseded')}</Text>}
       {signed.outdatedSources > 0 && <Text size="sm">{t('outdated', { count: signed.outdatedSources })}</Text>}
       {lacking.length > 0 && <Text size="sm">{t('lacking', { parts: lacking.map(titleOf).join(' · ') })}</Text>}
-    </Alert>
+    </Caution>
   );
 }
 

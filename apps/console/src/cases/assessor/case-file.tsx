@@ -8,6 +8,7 @@ import { useAllPages } from '../../shared/ui/all-pages.js';
 import { Card } from '../../shared/ui/card.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Assessment } from '../assessment/assessment-view.js';
 import { tabPath } from '../case/case-tabs.js';
@@ -103,9 +104,7 @@ function Missing({ planned, assessment }: Props) {
         if (missing.length === 0) return <Text size="sm">{t('missing.none')}</Text>;
         return (
           <>
-            <Text size="sm" c="dimmed">
-              {t('missing.explained')}
-            </Text>
+            <SideNote>{t('missing.explained')}</SideNote>
             <Box component="ul" className="entries" fz="sm">
               {missing.map(({ kind, state, issuer, isRequested }) => (
                 <li key={kind}>
@@ -140,9 +139,7 @@ export function CaseFile({ planned, assessment }: Props) {
   return (
     <div className="cards not-on-paper">
       <Card id="case-documents" title={t('case:documents.title')} aside={link}>
-        <Text size="sm" c="dimmed">
-          {t('file.logged')}
-        </Text>
+        <SideNote>{t('file.logged')}</SideNote>
         <Loaded query={files}>{({ pages }) => <Documents planned={planned} files={pages.flatMap(({ items }) => items)} />}</Loaded>
       </Card>
       <Card id="missing-documents" title={t('missing')}>

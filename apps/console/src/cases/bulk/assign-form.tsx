@@ -1,8 +1,9 @@
-import { Button, Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
 import { useDraft } from '../../shared/ui/form-state.js';
 import { selectionKey, OutcomeList, orThrow, useBulkAction } from './bulk-action.js';
@@ -66,14 +67,7 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Selecte
           )}
         </SimpleGrid>
         <OutcomeList outcomes={outcomes} unread={unread} />
-        <Group>
-          <Button type="submit" loading={isRunning}>
-            {t('assign')}
-          </Button>
-          <Button variant="default" onClick={end}>
-            {t('close')}
-          </Button>
-        </Group>
+        <FormButtons submit={t('assign')} cancel={t('close')} isPending={isRunning} onCancel={end} />
       </Stack>
     </CheckedForm>
   );

@@ -1,9 +1,10 @@
-import { Button, Checkbox, Group, Stack, Text } from '@mantine/core';
+import { Checkbox, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
 import { slugOf } from '../../shared/api/problem.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { DepartureTime } from '../journey/departure-time.js';
 import { localTimeToInstant } from '../../shared/ui/local-time.js';
 import { OutcomeList, orThrow, useBulkAction } from './bulk-action.js';
@@ -43,14 +44,7 @@ export function DepartForm({ cases, onDone }: { readonly cases: readonly Selecte
         {wasDated && [...outcomes.values()].some((outcome) => slugOf(outcome) === 'not-cleared') && (
           <Text role="alert">{t('journey:earlier.outside')}</Text>
         )}
-        <Group>
-          <Button type="submit" loading={isRunning}>
-            {t('depart')}
-          </Button>
-          <Button variant="default" onClick={onDone}>
-            {t('close')}
-          </Button>
-        </Group>
+        <FormButtons submit={t('depart')} cancel={t('close')} isPending={isRunning} onCancel={onDone} />
       </Stack>
     </CheckedForm>
   );

@@ -1,4 +1,4 @@
-import { Button, Fieldset, Group, NativeSelect, Stack, Text } from '@mantine/core';
+import { Fieldset, NativeSelect, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useQueries } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
@@ -7,6 +7,7 @@ import { api, client } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { uploadEvidenceFile } from '../../shared/api/send-file.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { FileField } from '../case/file-field.js';
 import {
   EMPTY_EVIDENCE,
@@ -128,14 +129,12 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
             {t('case', { reference: caseNumberOf(caseRef) })} {t('case:evidence.file-refused')}
           </Text>
         ))}
-        <Group>
-          <Button type="submit" loading={isRunning || found.some(({ isLoading }) => isLoading)}>
-            {t('attach')}
-          </Button>
-          <Button variant="default" onClick={end}>
-            {t('close')}
-          </Button>
-        </Group>
+        <FormButtons
+          submit={t('attach')}
+          cancel={t('close')}
+          isPending={isRunning || found.some(({ isLoading }) => isLoading)}
+          onCancel={end}
+        />
       </Stack>
     </CheckedForm>
   );

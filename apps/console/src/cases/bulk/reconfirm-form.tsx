@@ -4,6 +4,7 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { useSupportInDoubt, withSupportInDoubt } from '../case/unconfirmed-support.js';
 import { UnreadNotice, useRefreshHistory } from '../case/read-tokens.js';
 import { RecentHistory, useRecentHistory } from '../history/recent-history.js';
@@ -70,11 +71,7 @@ function CaseReconfirmation({ each: { caseRef }, said: changes, say }: CaseRecon
             {({ approval }) => (
               <>
                 <Text size="sm">{t('suspended-because')}</Text>
-                <List size="sm">
-                  {causes.map((code) => (
-                    <List.Item key={code}>{causeOf(code)}</List.Item>
-                  ))}
-                </List>
+                <TextList size="sm" items={causes.map((code) => causeOf(code))} />
                 <Text size="sm">{t('since-approval')}</Text>
                 <Suspense>
                   <RecentHistory

@@ -1,6 +1,7 @@
-import { Stack, Text, Title } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { QueryErrors } from '../../shared/ui/loading.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { CallReports } from './call-reports.js';
 import { useCall } from './call.js';
@@ -26,16 +27,13 @@ export function CallOutcome({ caseRef }: { readonly caseRef: string }) {
   const found = useCall(caseRef);
   if (found.data === undefined || found.data.state === 'none') return <QueryErrors queries={[found]} />;
   return (
-    <section aria-labelledby="call">
-      <Title order={2} id="call" mb="xs">
-        {t('title')}
-      </Title>
+    <TitledSection id="call" title={t('title')}>
       <Stack gap="xs">
         <Text>
           {titleOf('SG-33')}: {t(outcomeOf(found.data))}
         </Text>
         <CallReports reports={found.data.reports} />
       </Stack>
-    </section>
+    </TitledSection>
   );
 }

@@ -2,7 +2,7 @@ import { Alert, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from '../../shared/form/action-button.js';
-import { Confirmation } from '../../shared/form/api-form.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { optionsOf } from '../../shared/form/fields.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';

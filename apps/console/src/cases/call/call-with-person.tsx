@@ -1,4 +1,4 @@
-import { List, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { isCallPending, MAX_CALL_DAYS_AHEAD, MAX_CALL_TIMES } from '@safeguard/vocabulary/calls';
 import { useTranslation } from 'react-i18next';
 import { isRefused } from '../../shared/api/drop-refused-data.js';
@@ -7,6 +7,7 @@ import { ApiForm } from '../../shared/form/api-form.js';
 import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { QueryErrors } from '../../shared/ui/loading.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { CallReports, NewCallReport } from './call-reports.js';
 import { useCall } from './call.js';
 import type { Call } from './call.js';
@@ -44,11 +45,7 @@ function CallStatus({ call: { state, proposedTimes, callAt, isDisputed } }: Pick
     return (
       <>
         <Text>{t('waiting')}</Text>
-        <List>
-          {proposedTimes.map((at) => (
-            <List.Item key={at}>{format.zoned(at)}</List.Item>
-          ))}
-        </List>
+        <TextList items={proposedTimes.map((at) => format.zoned(at))} />
       </>
     );
   if (callAt !== null) return <Text fw={600}>{t('arranged', { when: format.zoned(callAt) })}</Text>;

@@ -9,6 +9,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { QueryErrors } from '../../shared/ui/loading.js';
 import { Card } from '../../shared/ui/card.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { FINISHED_STATES } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { isUnresolved } from '../case/unresolved-record.js';
@@ -45,9 +46,7 @@ function Item({ caseRef, enquiry, children }: { readonly caseRef: string; readon
         <Text size="sm" component="div">
           <EnquiryStatus enquiry={enquiry} />
         </Text>
-        <Text size="xs" c="dimmed">
-          {details.filter(Boolean).join(' · ')}
-        </Text>
+        <SideNote size="xs">{details.filter(Boolean).join(' · ')}</SideNote>
       </div>
       <Disclosure title={t('exchange')} isOpen={messages.length > 0}>
         <CaseExchange caseRef={caseRef} enquiry={enquiry} partner={partner} />

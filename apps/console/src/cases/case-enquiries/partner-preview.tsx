@@ -4,6 +4,7 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Language } from '../../shared/app/language.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { UserText } from '../../shared/ui/user-text.js';
 import { useEnquiryForm } from './enquiry.js';
 import type { AskedQuestion } from './questions.js';
@@ -25,9 +26,7 @@ export function PartnerPreview({ caseRef, language, questions, background, hasCo
       <Title order={3} size="h5" id={heading}>
         {t('preview')}
       </Title>
-      <Text size="sm" c="dimmed">
-        {t('preview.explained')}
-      </Text>
+      <SideNote>{t('preview.explained')}</SideNote>
       <Loaded query={useEnquiryForm(caseRef, language)}>
         {({ subject, linesWithConsent, questions: standard }) => (
           <div lang={language} dir={directionOf(language)}>

@@ -1,5 +1,5 @@
-import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { SideNote } from '../../shared/ui/notes.js';
 import { showsAssessmentProgress } from '../case/assessment.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Level } from '../risk-review/level.js';
@@ -11,9 +11,7 @@ export function RiskLevels({ planned }: { readonly planned: PlannedReturn }) {
   if (review === null) return null;
   return (
     <div>
-      <Text size="xs" c="dimmed">
-        {t('case-page:safety.levels')}
-      </Text>
+      <SideNote size="xs">{t('case-page:safety.levels')}</SideNote>
       <dl className="answer-levels">
         <dt>{t('officer:register.person')}</dt>
         <dd>

@@ -1,6 +1,7 @@
-import { Alert, Anchor } from '@mantine/core';
+import { Anchor } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
+import { Caution } from '../../shared/ui/notes.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 
 /** Changes to a case in one of these states cannot be decided. */
@@ -11,10 +12,10 @@ export function WaitingChangesNotice({ planned: { caseRef, state, hasWaitingChan
   const { t } = useTranslation('case-page');
   if (!hasWaitingChanges || ENDED.includes(state)) return null;
   return (
-    <Alert color="yellow" role="note" title={t('register-changes')}>
+    <Caution title={t('register-changes')}>
       <Anchor component={Link} href={`/imports/changes?case=${caseRef}`} c="inherit" underline="always">
         {t('register-changes.review')}
       </Anchor>
-    </Alert>
+    </Caution>
   );
 }

@@ -3,6 +3,7 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { isAdverse, statedConcerns, statedLacks } from './assessment.js';
 import { CaseLink } from './case-link.js';
 import { FINISHED_STATES, isStopped } from './planned-return.js';
@@ -59,11 +60,7 @@ export function AdverseFindings({ planned }: { readonly planned: PlannedReturn }
       {concerns.length > 0 && (
         <div>
           <Text fw={600}>{t('reported.title')}</Text>
-          <List>
-            {concerns.map((line) => (
-              <List.Item key={line}>{line}</List.Item>
-            ))}
-          </List>
+          <TextList items={concerns} />
         </div>
       )}
     </Stack>

@@ -9,6 +9,7 @@ import { useMe } from '../../shared/app/person.js';
 import { useDraft } from '../../shared/ui/form-state.js';
 import type { SendsDraft } from '../../shared/ui/form-state.js';
 import { apiFields } from '../../shared/form/api-fields.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { DocumentPreview } from '../decision-document/document-preview.js';
 import { AnswerTitle } from './answer-title.js';
 import type { DecisionPreview, PlannedReturn } from './planned-return.js';
@@ -177,9 +178,7 @@ export function DecisionForm({ planned, outlook, onDone }: Props) {
           error={error}
           onChange={(typed) => change({ reasons: typed[textField.name] as string })}
         />
-        <Text size="sm" c="dimmed">
-          {t('decision.kept')}
-        </Text>
+        <SideNote>{t('decision.kept')}</SideNote>
         {draft.choice === APPROVAL_BY_STEP[outlook.step] && (
           <UnreadNotice planned={planned} readMarks={readMarks} readOn={() => change({ readMarks: planned.marks })} />
         )}

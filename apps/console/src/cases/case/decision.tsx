@@ -1,4 +1,4 @@
-import { Button, List, Stack, Text } from '@mantine/core';
+import { Button, Stack, Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -8,6 +8,7 @@ import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { UserText } from '../../shared/ui/user-text.js';
 import { DecisionSummary } from '../journey/travel-events.js';
 import { listedSafeguards } from './assessment.js';
@@ -51,11 +52,7 @@ function BlockingConditions({
   return (
     <div>
       <Text fw={600}>{t(`decision.not-${step}`)}</Text>
-      <List size="sm">
-        {reasons.map((reason) => (
-          <List.Item key={reason}>{reason}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={reasons} />
     </div>
   );
 }
@@ -67,11 +64,7 @@ function SecondSignatureFor({ planned, codes }: { readonly planned: PlannedRetur
   return (
     <div>
       <Text fw={600}>{t(needsTwoSeniorOfficers(planned) ? 'case:turn.two-seniors' : 'check.second')}</Text>
-      <List size="sm">
-        {codes.map((code) => (
-          <List.Item key={code}>{reasonOf(code)}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={codes.map((code) => reasonOf(code))} />
     </div>
   );
 }

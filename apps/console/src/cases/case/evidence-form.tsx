@@ -1,4 +1,4 @@
-import { Button, Checkbox, Fieldset, Group, Stack, Text, Title } from '@mantine/core';
+import { Checkbox, Fieldset, Stack, Text, Title } from '@mantine/core';
 import { EVIDENCE_KINDS } from '@safeguard/vocabulary/evidence';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -9,6 +9,7 @@ import { uploadEvidenceFile } from '../../shared/api/send-file.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { PersonPicker } from '../travellers/person-picker.js';
 import { useDraft } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -177,14 +178,7 @@ export function EvidenceForm(props: Props) {
         {draft.outcome !== '' && !isRenewal(kind, draft, planned) && <SuspensionWarning planned={planned} />}
         {isRecorded && error !== null && <ProblemNotice error={error} />}
         {error !== null && isRecorded && <Text>{t('evidence.file-refused')}</Text>}
-        <Group>
-          <Button type="submit" loading={isSending}>
-            {t('evidence.save')}
-          </Button>
-          <Button variant="default" onClick={close}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <FormButtons submit={t('evidence.save')} cancel={t('cancel')} isPending={isSending} onCancel={close} />
       </Stack>
     </CheckedForm>
   );

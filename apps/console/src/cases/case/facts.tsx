@@ -1,8 +1,9 @@
-import { Button, Group, SimpleGrid, Stack, TextInput } from '@mantine/core';
+import { Button, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { factsOfPrincipal } from '../travellers/who-travels.js';
 import { useDraft } from '../../shared/ui/form-state.js';
@@ -101,14 +102,7 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
         />
         <DisclosureFields saidOf={factValueOf} say={setFacts} />
         <SuspensionWarning planned={planned} />
-        <Group>
-          <Button type="submit" loading={revise.isPending}>
-            {t('facts.save')}
-          </Button>
-          <Button variant="default" onClick={close}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <FormButtons submit={t('facts.save')} cancel={t('cancel')} isPending={revise.isPending} onCancel={close} />
       </Stack>
     </CheckedForm>
   );

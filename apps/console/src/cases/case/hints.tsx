@@ -1,6 +1,7 @@
-import { List, Text, Title } from '@mantine/core';
+import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const NOTHING_TO_ASK = ['referral', 'services'];
@@ -17,10 +18,7 @@ export function Hints({ planned }: { readonly planned: PlannedReturn }) {
   const isReadable = (hintValue: string): boolean => /^\d+$/.test(hintValue) || answerOf(hintValue) !== hintValue;
   if (hints.length === 0) return null;
   return (
-    <section aria-labelledby="hints">
-      <Title order={2} id="hints" mb="xs">
-        {t('hints.title')}
-      </Title>
+    <TitledSection id="hints" title={t('hints.title')}>
       <Text mb="xs">{t('hints.explained')}</Text>
       <List style={{ overflowWrap: 'anywhere' }}>
         {hints.map(({ fact, says: hintValue, column }) => (
@@ -30,6 +28,6 @@ export function Hints({ planned }: { readonly planned: PlannedReturn }) {
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,9 +1,10 @@
-import { Alert, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { Caution } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { UserText } from '../../shared/ui/user-text.js';
 import { travellersOf, useTravellerLabel } from '../travellers/who-travels.js';
@@ -57,10 +58,10 @@ export function FitnessConditions({ planned }: { readonly planned: PlannedReturn
   const concerned = everybody.filter(({ travelFitness }) => travelFitness === WITH_CONDITIONS);
   if (concerned.length === 0 && planned.facts['travelFitness'] !== WITH_CONDITIONS) return null;
   return (
-    <Alert color="yellow" role="note" title={`${nameOf('travelFitness')}: ${answerOf(WITH_CONDITIONS)}`}>
+    <Caution title={`${nameOf('travelFitness')}: ${answerOf(WITH_CONDITIONS)}`}>
       {everybody.length > 1 && <Text size="sm">{concerned.map(travellerLabel).join(' + ')}</Text>}
       <Text size="sm">{t('remarks.conditions')}</Text>
       <FitnessRemarks planned={planned} />
-    </Alert>
+    </Caution>
   );
 }

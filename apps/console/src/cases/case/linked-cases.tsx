@@ -1,4 +1,4 @@
-import { Anchor, List, NativeSelect, Stack, Text, Title } from '@mantine/core';
+import { Anchor, List, NativeSelect, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,6 +8,7 @@ import { reasonsField } from '../../shared/form/fields.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { FINISHED_STATES } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -35,10 +36,7 @@ function LinkedCaseReview({ planned }: { readonly planned: PlannedReturn }) {
   // are sent, because adding earlier rounds could exceed the request's limit.
   const files = relatedFiles.flatMap(({ fileRef }) => (answers[fileRef] === undefined ? [] : [{ fileRef, ...answers[fileRef] }]));
   return (
-    <section aria-labelledby="earlier-files">
-      <Title order={2} id="earlier-files" mb="xs">
-        {t('earlier.title')}
-      </Title>
+    <TitledSection id="earlier-files" title={t('earlier.title')}>
       <Text mb="xs">{t(mayReview && waiting.length > 0 ? 'earlier.explained' : 'earlier.waits')}</Text>
       {mayReview && waiting.length > 0 && (
         <>
@@ -87,7 +85,7 @@ function LinkedCaseReview({ planned }: { readonly planned: PlannedReturn }) {
           />
         )}
       </Stack>
-    </section>
+    </TitledSection>
   );
 }
 

@@ -5,6 +5,7 @@ import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { UserText } from '../../shared/ui/user-text.js';
 import { ActionButton } from '../../shared/form/action-button.js';
@@ -69,9 +70,9 @@ function ObjectionCard({ caseRef, objection }: { readonly caseRef: string; reado
   return (
     <Stack gap="xs">
       <Group justify="space-between">
-        <Text size="sm" c="dimmed">
+        <SideNote>
           {t(`terms:who.${lodgedBy as 'monitor'}`)} · {format.time(lodgedAt)}
-        </Text>
+        </SideNote>
         <StatusBadge tone={stands ? 'danger' : 'neutral'}>{outcome === null ? t('objection.open') : t(`objection.${outcome}`)}</StatusBadge>
       </Group>
       <UserText text={grounds ?? t('stop.unreadable')} {...(grounds === null && { fw: 700 })} />

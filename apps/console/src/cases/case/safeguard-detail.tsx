@@ -1,4 +1,4 @@
-import { Anchor, Button, Fieldset, List, Stack, Text } from '@mantine/core';
+import { Anchor, Button, Fieldset, Stack, Text } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -7,6 +7,8 @@ import { Citations } from '../../shared/rules/citations.js';
 import { useRules } from '../../shared/rules/rules.js';
 import { isOpenTo } from '../../shared/app/area.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
+import { SideNote } from '../../shared/ui/notes.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { WhetherSpoken } from '../call/call-outcome.js';
 import { useReasonText } from '../travellers/who-travels.js';
 import { WORLD } from '../../countries/world/area.js';
@@ -53,18 +55,12 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
   return (
     <Stack gap="xs">
       <Text>{wordingOf(open.code, 'question', open.question ?? '')}</Text>
-      <Text size="sm" c="dimmed">
-        {wordingOf(open.code, 'explanation', reviewed?.explanation)}
-      </Text>
+      <SideNote>{wordingOf(open.code, 'explanation', reviewed?.explanation)}</SideNote>
       <Suspense>{open.code === 'SG-33' && <WhetherSpoken caseRef={planned.caseRef} />}</Suspense>
       {because.length > 0 && (
         <div>
           <Text fw={600}>{t('safeguard.why')}</Text>
-          <List size="sm">
-            {[...new Set(because.map(becauseOf))].map((one) => (
-              <List.Item key={one}>{one}</List.Item>
-            ))}
-          </List>
+          <TextList size="sm" items={[...new Set(because.map(becauseOf))]} />
           {reasons !== undefined && (
             <Suspense>
               <Figures destination={reasons.destination} conditions={because.map(({ expression }) => expression)} />

@@ -7,6 +7,7 @@ import { Card } from '../../shared/ui/card.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
 import { hasDraftFor } from '../../shared/ui/form-state.js';
 import { QueryErrors, Loading } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { ReviewExtensions } from '../history/review-extensions.js';
@@ -41,9 +42,7 @@ function Gaps({ count, isLinked, children }: { readonly count: number; readonly 
   if (!isFolded) return children;
   return (
     <Disclosure title={t('missing.safeguards', { count })} isOpen={isLinked}>
-      <Text size="sm" c="dimmed">
-        {t('missing.explained')}
-      </Text>
+      <SideNote>{t('missing.explained')}</SideNote>
       {children}
     </Disclosure>
   );

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
 import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useKindLabel } from '../history/kinds.js';
 import type { PlannedReturn } from './planned-return.js';
 import { QuotedReasons } from './quoted-reasons.js';
@@ -47,7 +48,7 @@ function WarningItem({
         <Title order={3} fz="sm">
           {t('history:warning-point', { number })}
         </Title>
-        <Text size="sm" c="dimmed">
+        <SideNote>
           {format.time(warnedAt)}
           {partner !== null && (
             <>
@@ -55,7 +56,7 @@ function WarningItem({
               <bdi>{partner}</bdi>
             </>
           )}
-        </Text>
+        </SideNote>
       </div>
       <Suspense>
         <EnquiryOrigin planned={planned} of="warningId" id={warningId} />

@@ -1,4 +1,4 @@
-import { Alert, Text } from '@mantine/core';
+import { Alert } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -6,6 +6,7 @@ import { useLocation, useParams } from 'wouter';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loading } from '../../shared/ui/loading.js';
 import { Card } from '../../shared/ui/card.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { SafetyAnswer, SupportAnswer, TabLink } from '../case-page/answers.js';
 import { CaseFrame } from '../case-page/case-frame.js';
 import { WithReadRevision } from '../case/with-read-revision.js';
@@ -51,10 +52,10 @@ function Summary({ planned }: { readonly planned: PlannedReturn }) {
       <div className="cards answers">
         <SafetyAnswer planned={planned}>
           {review !== null && (
-            <Text size="sm" c="dimmed">
+            <SideNote>
               {t('officer:safeguards.title', { count: listedSafeguards(planned).length })} ·{' '}
               {t('case:safeguards.rest', { satisfied: review.satisfied.length, notApplicable: review.notApplicable.length })}
-            </Text>
+            </SideNote>
           )}
         </SafetyAnswer>
         <SupportAnswer planned={planned} />

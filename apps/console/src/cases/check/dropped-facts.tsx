@@ -1,4 +1,3 @@
-import { List } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useFacts } from '../../shared/facts/facts.js';
@@ -7,6 +6,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { QueryErrors } from '../../shared/ui/loading.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
 import { Card } from '../../shared/ui/card.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { droppedFactsIn } from '../history/dropped-facts.js';
 
 /** Tells the decider which grave facts a senior officer removed without newer evidence. The case's answers no longer show them. */
@@ -26,17 +26,16 @@ export function DroppedFacts({ caseRef }: { readonly caseRef: string }) {
   if (entries.length === 0) return <QueryErrors queries={[timeline]} />;
   return (
     <Card id="dropped-facts" title={t('dropped')} tone="danger">
-      <List size="sm">
-        {entries.map((entry) => (
-          <List.Item key={entry.id}>
-            {[
-              ...droppedFactsIn(entry).map((fact) => nameOf(fact)),
-              format.time(entry.happenedAt),
-              ...(entry.recordedBy === null ? [] : [accountName(entry.recordedBy)]),
-            ].join(' · ')}
-          </List.Item>
-        ))}
-      </List>
+      <TextList
+        size="sm"
+        items={entries.map((entry) =>
+          [
+            ...droppedFactsIn(entry).map((fact) => nameOf(fact)),
+            format.time(entry.happenedAt),
+            ...(entry.recordedBy === null ? [] : [accountName(entry.recordedBy)]),
+          ].join(' · '),
+        )}
+      />
     </Card>
   );
 }

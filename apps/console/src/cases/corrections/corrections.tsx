@@ -1,4 +1,4 @@
-import { Button, Group, List, Stack, Text, Title } from '@mantine/core';
+import { Button, Group, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
@@ -9,6 +9,7 @@ import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 
@@ -81,13 +82,10 @@ export default function Corrections({ planned }: { readonly planned: PlannedRetu
         {t('title')}
       </Title>
       <Text size="sm">{t('explained')}</Text>
-      <List size="sm">
-        {data.corrected.map((entry) => (
-          <List.Item key={`${entry.fact} ${entry.correctedAt}`}>
-            {t('corrected', { entry: textOf(entry), at: format.time(entry.correctedAt) })}
-          </List.Item>
-        ))}
-      </List>
+      <TextList
+        size="sm"
+        items={data.corrected.map((entry) => t('corrected', { entry: textOf(entry), at: format.time(entry.correctedAt) }))}
+      />
       {correctable.length > 0 && (
         <details>
           <summary>{t('choose')}</summary>

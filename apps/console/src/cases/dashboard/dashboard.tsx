@@ -6,6 +6,7 @@ import { BarChart } from '../../shared/ui/bar-chart.js';
 import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { STATE_TONES } from '../../shared/ui/state-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import { useTitles } from '../../shared/ui/titles.js';
@@ -18,9 +19,7 @@ function Total({ label, count, isWarning = false }: { readonly label: string; re
   const format = useFormat();
   return (
     <Paper withBorder radius="lg" shadow="xs" px="md" py="sm" data-tone="danger">
-      <Text size="sm" c="dimmed">
-        {label}
-      </Text>
+      <SideNote>{label}</SideNote>
       <Text fz="1.75rem" fw={650} lh={1.2} c={isWarning && count > 0 ? 'var(--tone)' : 'inherit'}>
         {format.number(count)}
       </Text>
@@ -101,9 +100,7 @@ export function Screen() {
   const figures = api.useQuery('get', '/api/returns/figures');
   return (
     <ReportPage>
-      <Text c="dimmed" size="sm">
-        {t('explained')}
-      </Text>
+      <SideNote>{t('explained')}</SideNote>
       <Loaded query={figures}>{(loaded) => <Charts {...loaded} />}</Loaded>
     </ReportPage>
   );

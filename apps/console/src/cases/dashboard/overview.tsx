@@ -1,4 +1,4 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Button, Stack } from '@mantine/core';
 import { ChartColumn } from 'lucide-react';
 import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,6 +9,7 @@ import { useAccountName } from '../../shared/ui/account-names.js';
 import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded, QueryErrors } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { OverviewLine } from './overview-line.js';
 import { SetUp } from './overview-set-up.js';
@@ -31,11 +32,7 @@ function WaitingForYou({ counts }: Props) {
           <strong>{count}</strong>
         </OverviewLine>
       ))}
-      {lines.length === 0 && queries.every(({ isSuccess }) => isSuccess) && (
-        <Text size="sm" c="dimmed">
-          {t('overview.nothing')}
-        </Text>
-      )}
+      {lines.length === 0 && queries.every(({ isSuccess }) => isSuccess) && <SideNote>{t('overview.nothing')}</SideNote>}
       <QueryErrors queries={queries} />
     </Card>
   );

@@ -1,4 +1,4 @@
-import { Alert, Anchor, Button, Modal } from '@mantine/core';
+import { Anchor, Button, Modal } from '@mantine/core';
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -6,6 +6,7 @@ import { api, client } from '../../shared/api/client.js';
 import type { paths } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
 import { Loading } from '../../shared/ui/loading.js';
+import { Caution } from '../../shared/ui/notes.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { documentKind } from './decisions.js';
 import { DocumentView } from './document-view.js';
@@ -28,14 +29,14 @@ function MissingTexts({ planned, body }: Props) {
   const hasRemedies = kind === 'support-record' || texts?.[kind === 'refuse' ? 'refusal' : approval] != null;
   if (texts === undefined || (texts.letterhead !== null && hasRemedies)) return null;
   return (
-    <Alert color="yellow" role="note">
+    <Caution>
       {t(kind === 'support-record' ? 'letterhead-missing' : 'texts-missing')}{' '}
       {maySetTexts && (
         <Anchor component={Link} href="/letterhead" inherit>
           {t('texts-set')}
         </Anchor>
       )}
-    </Alert>
+    </Caution>
   );
 }
 

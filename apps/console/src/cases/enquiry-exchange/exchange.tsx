@@ -3,7 +3,9 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { InlineUserText, UserText } from '../../shared/ui/user-text.js';
 
 type Enquiry = components['schemas']['PartnerEnquiryView'];
@@ -29,9 +31,7 @@ function GivenAnswer({ enquiry, answer }: { readonly enquiry: Enquiry; readonly 
         {question?.choices.find((choice) => choice.outcome === outcome)?.label}
       </Text>
       {text !== null && <UserText text={text} />}
-      <Text size="sm" c="dimmed">
-        {basis.filter((part) => part !== false).join(' · ')}
-      </Text>
+      <SideNote>{basis.filter((part) => part !== false).join(' · ')}</SideNote>
       {!isLatest && <StatusBadge tone="neutral">{t('replaced')}</StatusBadge>}
     </div>
   );
@@ -54,11 +54,7 @@ export function Exchange({ enquiry, partner, hidesQuestions = false, renderFile 
   const { subject, background, questions, messages } = enquiry;
   return (
     <Stack gap="sm">
-      <List size="sm">
-        {subject.lines.map((line) => (
-          <List.Item key={line}>{line}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={subject.lines} />
       {background !== null && <UserText text={background} />}
       {!hidesQuestions && (
         <List type="ordered">
@@ -72,9 +68,9 @@ export function Exchange({ enquiry, partner, hidesQuestions = false, renderFile 
       {messages.map(({ messageId, from, at, text, answers, file }) => (
         <Paper key={messageId} withBorder p="sm">
           <Stack gap="xs">
-            <Text size="sm" c="dimmed">
+            <SideNote>
               <bdi>{from === 'asker' ? subject.authority : partner}</bdi> · {format.time(at)}
-            </Text>
+            </SideNote>
             {answers.map((answer) => (
               <GivenAnswer key={answer.answerId} enquiry={enquiry} answer={answer} />
             ))}

@@ -8,6 +8,7 @@ import { useCauses, useReasons } from '../../shared/reasons/reasons.js';
 import { useSuspensionCause } from '../../shared/reasons/suspension-lines.js';
 import { useMoney } from '../../shared/form/money.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
@@ -144,12 +145,12 @@ export function EntryDetail({ entry }: { readonly entry: Entry }) {
   const changes = changesOf(entry);
   return (
     <>
-      <Text size="sm" c="dimmed">
+      <SideNote>
         {[
           format.time(happenedAt),
           recordedBy === null || recordedBy.startsWith('system|') ? who : `${who} (${accountName(recordedBy)})`,
         ].join(' · ')}
-      </Text>
+      </SideNote>
       {typeof onBehalfOf === 'string' && <Text size="sm">{t('case-page:on-behalf', { who: onBehalfOf })}</Text>}
       {changes.length > 0 && <Text size="sm">{changes.join(' · ')}</Text>}
       <UpdatedAnswers facts={own} />

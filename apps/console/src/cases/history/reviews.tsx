@@ -1,4 +1,4 @@
-import { Group, List, NativeSelect, Stack, Text, Title } from '@mantine/core';
+import { Group, NativeSelect, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
@@ -6,6 +6,8 @@ import type { components } from '../../shared/api/schema.js';
 import { arrow, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
+import { TextList } from '../../shared/ui/text-list.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { useFigureWording } from '../../countries/world/figure-wording.js';
 import { useIndicatorName } from '../../countries/world/indicator-name.js';
@@ -22,11 +24,7 @@ function Part({ title, items }: { readonly title: string; readonly items: readon
   return (
     <div>
       <Text fw={600}>{title}</Text>
-      <List size="sm">
-        {items.map((item) => (
-          <List.Item key={item}>{item}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={items} />
     </div>
   );
 }
@@ -90,10 +88,7 @@ export default function Reviews({ caseRef }: { readonly caseRef: string }) {
   const [chosen, choose] = useState<{ readonly earlier?: string; readonly later?: string }>({});
   const reviews = api.useQuery('get', '/api/risk-reviews', { params: { query: { caseRef } } });
   return (
-    <section aria-labelledby="reviews">
-      <Title order={2} id="reviews" mb="xs">
-        {t('reviews.title')}
-      </Title>
+    <TitledSection id="reviews" title={t('reviews.title')}>
       <Loaded query={reviews}>
         {({ items }) => {
           const [newest, before] = items;
@@ -137,6 +132,6 @@ export default function Reviews({ caseRef }: { readonly caseRef: string }) {
           );
         }}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,6 +1,7 @@
-import { List, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
+import { TextList } from '../../shared/ui/text-list.js';
 
 const SHOWN_AT_MOST = 5;
 
@@ -19,11 +20,7 @@ export function UpdatedAnswers({ facts, isBySystem = false }: Props) {
       <Text component="summary" size="sm" py={2}>
         {t(isBySystem ? 'answers-by-system' : 'answers-updated', { count: facts.length })}
       </Text>
-      <List size="sm">
-        {facts.map((fact) => (
-          <List.Item key={fact}>{questionOf(fact)}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={facts.map((fact) => questionOf(fact))} />
     </details>
   );
 }

@@ -1,5 +1,6 @@
 import { NativeSelect, Paper, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { mappedValue, withValue } from './mapping.js';
 import type { ColumnMapping, Inspection } from './mapping.js';
@@ -61,7 +62,7 @@ export function ColumnRow({ column, fields, chosen, onChange }: Props) {
           <Text fw={600}>
             <bdi>{title}</bdi> <Status column={column} chosen={chosen} />
           </Text>
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {column.samples.length === 0 && t('empty')}
             {column.samples.map((sample, index) => (
               <span key={sample}>
@@ -69,7 +70,7 @@ export function ColumnRow({ column, fields, chosen, onChange }: Props) {
                 <bdi>{sample}</bdi>
               </span>
             ))}
-          </Text>
+          </SideNote>
         </Stack>
         <Stack gap="xs">
           <NativeSelect

@@ -1,4 +1,4 @@
-import { Alert, Anchor, Group, Paper, Stack, Text } from '@mantine/core';
+import { Anchor, Group, Paper, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -7,6 +7,7 @@ import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { Caution } from '../../shared/ui/notes.js';
 import { StateBadge } from '../../shared/ui/state-badge.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 
@@ -98,11 +99,7 @@ export function CaseChanges({ listed: { caseRef, fileNumber, state, beingAssesse
             <StateBadge state={state} name={t(`terms:state.${state}`)} />
           )}
         </Group>
-        {anotherPerson && (
-          <Alert color="yellow" role="note">
-            {t('change.another-person')}
-          </Alert>
-        )}
+        {anotherPerson && <Caution>{t('change.another-person')}</Caution>}
         {changes.length > 0 && (
           <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
             {changes.map((change) => (

@@ -1,9 +1,10 @@
-import { List, Paper, Stack, Text, Title } from '@mantine/core';
+import { List, Paper, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useAnswerText } from '../../shared/facts/answer-text.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { PersonDetails } from '../oversight/person-details.js';
 import type { PersonIdentity } from '../oversight/person-details.js';
 import { INDIVIDUAL_FACTS, useTravellerLabel } from '../travellers/who-travels.js';
@@ -80,10 +81,7 @@ export function FirstRows({ jobId }: { readonly jobId: string }) {
   // The rows contain personal data, so they are cached only while shown.
   const found = api.useQuery('get', '/api/jobs/intake/{jobId}/first-rows', { params: { path: { jobId } } }, { gcTime: 0 });
   return (
-    <section aria-labelledby="first-rows">
-      <Title order={2} id="first-rows" mb="xs">
-        {t('first')}
-      </Title>
+    <TitledSection id="first-rows" title={t('first')}>
       <Text mb="xs">{t('first.explained')}</Text>
       <Loaded query={found}>
         {({ items }) => (
@@ -94,6 +92,6 @@ export function FirstRows({ jobId }: { readonly jobId: string }) {
           </Stack>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

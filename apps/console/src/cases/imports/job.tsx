@@ -1,4 +1,4 @@
-import { Alert, Anchor, Button, Group, List, Progress, Stack, Table, Text, Title } from '@mantine/core';
+import { Alert, Anchor, Button, Group, List, Progress, Stack, Table, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation, useParams } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
@@ -7,6 +7,8 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { TextList } from '../../shared/ui/text-list.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 import { useFieldName } from './case-changes.js';
 import { chosenFileOf } from './chosen-files.js';
@@ -52,10 +54,7 @@ function Refusals({ jobId }: { readonly jobId: string }) {
     BY_CURSOR,
   );
   return (
-    <section aria-labelledby="refused">
-      <Title order={2} id="refused" mb="xs">
-        {t('refused')}
-      </Title>
+    <TitledSection id="refused" title={t('refused')}>
       <RefusedRows jobId={jobId} />
       <Loaded query={refusals}>
         {({ pages }) => (
@@ -77,7 +76,7 @@ function Refusals({ jobId }: { readonly jobId: string }) {
           {t('more')}
         </Button>
       )}
-    </section>
+    </TitledSection>
   );
 }
 
@@ -109,11 +108,7 @@ function Preview({ job }: { readonly job: Job }) {
       <Counts rows={rows} update={status === 'cancelled' ? null : update} />
       {warnings.length > 0 && (
         <Alert color={job.mayMissDanger === true ? 'red' : 'yellow'} role="region" title={t('import-mapping:warnings')}>
-          <List size="sm" style={{ overflowWrap: 'anywhere' }}>
-            {warnings.map((warning) => (
-              <List.Item key={warning}>{warningOf(warning)}</List.Item>
-            ))}
-          </List>
+          <TextList size="sm" style={{ overflowWrap: 'anywhere' }} items={warnings.map((warning) => warningOf(warning))} />
         </Alert>
       )}
       {error !== null && <ProblemNotice error={error} isWrite />}

@@ -6,6 +6,7 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { CaseChanges, useFieldName } from './case-changes.js';
@@ -74,9 +75,7 @@ function Decision({ cases }: { readonly cases: readonly Waiting[] }) {
           };
           return (
             <CaseChanges key={each.caseRef} listed={each} labelOf={labelOf}>
-              <Text size="sm" c="dimmed">
-                {t('changes.since', { since: format.time(each.since) })}
-              </Text>
+              <SideNote>{t('changes.since', { since: format.time(each.since) })}</SideNote>
               {problem != null && <ProblemNotice error={problem} isWrite />}
             </CaseChanges>
           );

@@ -1,4 +1,4 @@
-import { Fieldset, NativeSelect, Radio, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
+import { Fieldset, NativeSelect, Radio, SimpleGrid, Stack, TextInput } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { readersOf } from '../../shared/form/readers.js';
@@ -6,6 +6,7 @@ import { fieldError } from '../../shared/refusals/refusal.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loading } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { isCompleteDate } from './dates-warning.js';
@@ -97,11 +98,7 @@ export function LegFields(props: Props) {
   return (
     <Fieldset legend={t('leg', { number: index + 1 })}>
       <Stack>
-        {index === 0 && (
-          <Text size="sm" c="dimmed">
-            {readersOf('/api/journeys', 'from')}
-          </Text>
-        )}
+        {index === 0 && <SideNote>{readersOf('/api/journeys', 'from')}</SideNote>}
         <SimpleGrid cols={{ base: 1, sm: 3 }}>
           <TextInput {...field('from')} maxLength={80} />
           <TextInput {...field('to')} maxLength={80} />

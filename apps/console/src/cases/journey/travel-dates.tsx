@@ -1,9 +1,10 @@
-import { Button, Checkbox, Group, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
+import { Button, Checkbox, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { navigate, useLocationProperty } from 'wouter/use-browser-location';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
 import { useFormat } from '../../shared/ui/format.js';
@@ -121,14 +122,7 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
           />
         )}
         <SuspensionWarning planned={planned} />
-        <Group>
-          <Button type="submit" loading={revise.isPending}>
-            {t('dates.save')}
-          </Button>
-          <Button variant="default" onClick={end}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <FormButtons submit={t('dates.save')} cancel={t('cancel')} isPending={revise.isPending} onCancel={end} />
       </Stack>
     </CheckedForm>
   );

@@ -2,6 +2,7 @@ import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { localTimeOf } from '../../shared/form/fields.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
@@ -78,9 +79,7 @@ function EventLine({ planned, event }: { readonly planned: PlannedReturn; readon
         {about !== '' && `: ${about}`}{' '}
         {outcome !== undefined && <StatusBadge tone={OUTCOMES[outcome][1]}>{t(OUTCOMES[outcome][0])}</StatusBadge>}
       </Text>
-      <Text size="sm" c="dimmed">
-        {[format.time(at), who].filter(Boolean).join(' · ')}
-      </Text>
+      <SideNote>{[format.time(at), who].filter(Boolean).join(' · ')}</SideNote>
     </div>
   );
 }

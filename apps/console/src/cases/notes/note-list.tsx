@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
 import { UserText } from '../../shared/ui/user-text.js';
@@ -18,11 +19,11 @@ export function NoteList({ notes }: { readonly notes: readonly Note[] }) {
   if (notes.length === 0) return <Text c="dimmed">{t('none')}</Text>;
   return notes.map(({ noteId, kind, happenedOn, writtenBy, organisation = own, text }) => (
     <Paper key={noteId} withBorder p="sm">
-      <Text size="sm" c="dimmed">
+      <SideNote>
         {[format.day(happenedOn), t(`kind.${kind}`), organisation === own ? accountName(writtenBy) : organisationName(organisation)].join(
           ' · ',
         )}
-      </Text>
+      </SideNote>
       <UserText text={text ?? t('unreadable')} />
     </Paper>
   ));

@@ -1,9 +1,10 @@
-import { List, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Citations } from '../../shared/rules/citations.js';
 import { useRules } from '../../shared/rules/rules.js';
 import { Card } from '../../shared/ui/card.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { useBarWords } from '../case/bars.js';
 import type { OpenSafeguard, PlannedReturn } from '../case/planned-return.js';
@@ -42,11 +43,7 @@ export function BarCard({ planned, open }: { readonly planned: PlannedReturn; re
           <Text size="sm" fw={600}>
             {t('on-record')}
           </Text>
-          <List size="sm">
-            {[...onRecord].map((line) => (
-              <List.Item key={line}>{line}</List.Item>
-            ))}
-          </List>
+          <TextList size="sm" items={[...onRecord]} />
         </div>
       )}
       <div>

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { Card } from '../../shared/ui/card.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useMayRefer } from '../case/referring.js';
 import { RefusalProgress } from '../case/refusal-progress.js';
@@ -41,16 +42,12 @@ export function Refusal({ planned }: Props) {
       >
         {({ reasons = '' }) => (
           <>
-            <Text size="sm" c="dimmed">
-              {t('case:decision.kept')}
-            </Text>
+            <SideNote>{t('case:decision.kept')}</SideNote>
             <DocumentPreview planned={planned} body={{ ...REFUSAL, reasons: (reasons as string).trim() }} />
           </>
         )}
       </ApiForm>
-      <Text size="sm" c="dimmed">
-        {t('correct')}
-      </Text>
+      <SideNote>{t('correct')}</SideNote>
     </Card>
   );
 }

@@ -1,10 +1,12 @@
-import { Alert, Box, Button, Group, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Box, Button, Group, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { SideNote } from '../../shared/ui/notes.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { travellersOf, useTravellerLabel } from '../travellers/who-travels.js';
 import { ExplainedIn, soleLanguageOf, spokenBy } from '../../shared/ui/explained-in.js';
 import { useFormat } from '../../shared/ui/format.js';
@@ -150,11 +152,11 @@ function Consent({ planned, personRef, code, word: { hour, isTimeComplete, clear
         <Stack gap={2} flex="1 1 16rem">
           <Text>{t(`terms:${code}`)}</Text>
           {readCountry !== undefined && <Text fw={600}>{format.country(readCountry)}</Text>}
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {statement === undefined
               ? withoutStatement
               : t(`consent.${statement.note ?? (statement.given ? 'given' : 'withdrawn')}`, { when: format.time(statement.at) })}
-          </Text>
+          </SideNote>
         </Stack>
         {/* Withdrawing a consent must be as easy as giving it. */}
         <Group gap="xs">
@@ -214,10 +216,7 @@ export function Consents({ planned }: { readonly planned: Planned }) {
   const people = travellersOf(planned);
   const travellerLabel = useTravellerLabel(people);
   return (
-    <section aria-labelledby="consents">
-      <Title order={2} id="consents" mb="xs">
-        {t('consents')}
-      </Title>
+    <TitledSection id="consents" title={t('consents')}>
       <Text mb="xs">{t('consents.explained')}</Text>
       {fields}
       <SuspensionWarning planned={planned} certainty="may" />
@@ -229,7 +228,7 @@ export function Consents({ planned }: { readonly planned: Planned }) {
           ))}
         </Stack>
       ))}
-    </section>
+    </TitledSection>
   );
 }
 

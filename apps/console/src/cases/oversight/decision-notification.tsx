@@ -1,7 +1,8 @@
-import { Button, Title } from '@mantine/core';
+import { Button } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { waitsAfterRefusal } from '../case/referring.js';
 import { soleLanguageOf, spokenBy } from '../../shared/ui/explained-in.js';
@@ -34,10 +35,7 @@ export function DecisionNotification({ planned, readsFile }: { readonly planned:
       </Suspense>
     );
   return (
-    <section aria-labelledby="decided">
-      <Title order={2} id="decided" mb="xs">
-        {t('decision.title')}
-      </Title>
+    <TitledSection id="decided" title={t('decision.title')}>
       {readsFile ? (
         <Button component={Link} href={`/returns/${caseRef}/letter`} variant="default">
           {t('decision.letter')}
@@ -47,6 +45,6 @@ export function DecisionNotification({ planned, readsFile }: { readonly planned:
           {t('oversight:told')}
         </Button>
       )}
-    </section>
+    </TitledSection>
   );
 }

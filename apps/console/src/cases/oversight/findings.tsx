@@ -1,4 +1,4 @@
-import { Button, Checkbox, List, SimpleGrid, Stack, Text, Title } from '@mantine/core';
+import { Button, Checkbox, SimpleGrid, Stack, Text } from '@mantine/core';
 import { EVIDENCE_ISSUERS } from '@safeguard/vocabulary/evidence';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { RECURRING_FACTS, WARNINGS } from '@safeguard/vocabulary/warnings';
@@ -7,6 +7,8 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { TextList } from '../../shared/ui/text-list.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { AddDocument } from '../case/add-document.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 import { ASKABLE_FACTS, FactField } from '../case/fact-field.js';
@@ -87,13 +89,12 @@ function CompanionFacts({ planned, theirs }: { readonly planned: PlannedReturn; 
   return (
     <div>
       <Text size="sm">{t('findings.others')}</Text>
-      <List size="sm">
-        {others.map((other) => (
-          <List.Item key={other.personRef}>
-            {[travellerLabel(other), ...asked.map((fact) => `${nameOf(fact)}: ${answerOf(other[fact] ?? 'unknown', fact)}`)].join(' · ')}
-          </List.Item>
-        ))}
-      </List>
+      <TextList
+        size="sm"
+        items={others.map((other) =>
+          [travellerLabel(other), ...asked.map((fact) => `${nameOf(fact)}: ${answerOf(other[fact] ?? 'unknown', fact)}`)].join(' · '),
+        )}
+      />
     </div>
   );
 }
@@ -187,10 +188,7 @@ export default function Findings({ planned }: { readonly planned: PlannedReturn 
   const issuers = [...ownIssuersOf(me), ...authors];
   const kinds = Object.entries(EVIDENCE_ISSUERS).flatMap(([kind, by]) => (by.some((issuer) => issuers.includes(issuer)) ? [kind] : []));
   return (
-    <section aria-labelledby="findings">
-      <Title order={2} id="findings" mb="xs">
-        {t('findings')}
-      </Title>
+    <TitledSection id="findings" title={t('findings')}>
       <Stack>
         <Text>{t('findings.explained')}</Text>
         {planned.revision > read && <ChangedMeanwhile planned={planned} read={read} readOn={readOn} />}
@@ -203,6 +201,6 @@ export default function Findings({ planned }: { readonly planned: PlannedReturn 
           </Button>
         )}
       </Stack>
-    </section>
+    </TitledSection>
   );
 }

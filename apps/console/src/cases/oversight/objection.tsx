@@ -1,8 +1,9 @@
-import { Alert, Button, Text, Title } from '@mantine/core';
+import { Alert, Button, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { reasonsField } from '../../shared/form/fields.js';
 import { ApiForm } from '../../shared/form/api-form.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 
 /** An objection takes effect as soon as it is lodged (docs/concepts/decisions.md). */
@@ -15,10 +16,7 @@ export function Objection({ planned, onDone }: { readonly planned: PlannedReturn
   // An objection that was retracted or dismissed no longer blocks the return.
   const isOver = objections.some(({ objectionId, stands }) => objectionId === lodged && !stands);
   return (
-    <section aria-labelledby="objection">
-      <Title order={2} id="objection" mb="xs">
-        {t(`${subject}.title`)}
-      </Title>
+    <TitledSection id="objection" title={t(`${subject}.title`)}>
       {lodged !== undefined && !isOver && !isOpen ? (
         <Alert color="green" mb="xs">
           {t(`${subject}.done`)}
@@ -43,6 +41,6 @@ export function Objection({ planned, onDone }: { readonly planned: PlannedReturn
           {t('object.do')}
         </Button>
       )}
-    </section>
+    </TitledSection>
   );
 }

@@ -1,5 +1,7 @@
-import { Paper, Stack, Text, Title } from '@mantine/core';
+import { Paper, Stack } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { SideNote } from '../../shared/ui/notes.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { UserText } from '../../shared/ui/user-text.js';
@@ -14,17 +16,14 @@ export function OwnObjections({ planned: { caseRef, objections } }: { readonly p
   );
   if (own.length === 0) return null;
   return (
-    <section aria-labelledby="own-objections">
-      <Title order={2} id="own-objections" mb="xs">
-        {t('objection.title')}
-      </Title>
+    <TitledSection id="own-objections" title={t('objection.title')}>
       <Stack>
         {own.map(({ actId, lodgedAt, grounds, outcome }) => (
           <Paper key={actId} withBorder p="sm">
             <Stack gap="xs">
-              <Text size="sm" c="dimmed">
+              <SideNote>
                 {format.time(lodgedAt)} · {t(`objection.${outcome ?? 'open'}`)}
-              </Text>
+              </SideNote>
               <UserText text={grounds ?? t('stop.unreadable')} {...(grounds === null && { fw: 700 })} />
               <RetractAction
                 caseRef={caseRef}
@@ -36,6 +35,6 @@ export function OwnObjections({ planned: { caseRef, objections } }: { readonly p
           </Paper>
         ))}
       </Stack>
-    </section>
+    </TitledSection>
   );
 }

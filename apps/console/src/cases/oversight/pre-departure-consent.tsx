@@ -1,6 +1,6 @@
-import { Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { PreDepartureChecks } from '../journey/pre-departure-checks.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Loaded } from '../../shared/ui/loading.js';
@@ -14,13 +14,10 @@ export function PreDepartureConsent({ planned }: { readonly planned: PlannedRetu
   const departurePreview = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef: planned.caseRef } } });
   if (!departurePreview.isError && departurePreview.data?.lastLooks.some(({ kind }) => kind === 'consent') !== true) return null;
   return (
-    <section aria-labelledby="last-word">
-      <Title order={2} id="last-word" mb="xs">
-        {t('before-leaving')}
-      </Title>
+    <TitledSection id="last-word" title={t('before-leaving')}>
       <Loaded query={departurePreview}>
         {({ lastLooks }) => <PreDepartureChecks planned={planned} checks={lastLooks.filter(({ kind }) => kind === 'consent')} />}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

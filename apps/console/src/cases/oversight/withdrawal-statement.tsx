@@ -1,8 +1,9 @@
-import { Text, Title } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { reasonsField } from '../../shared/form/fields.js';
 import { ActionButton } from '../../shared/form/action-button.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 type Planned = components['schemas']['ReturnView'];
 
@@ -21,10 +22,7 @@ export function WithdrawalStatement({ planned: { caseRef, revision, state, facts
   const { t } = useTranslation('oversight');
   if (!WITHDRAWABLE_STATES.includes(state) || (state === 'refused' && facts['returnBasis'] === 'forced')) return null;
   return (
-    <section aria-labelledby="own-word">
-      <Title order={2} id="own-word" mb="xs">
-        {t('withdraw.title')}
-      </Title>
+    <TitledSection id="own-word" title={t('withdraw.title')}>
       <Text mb="xs">{t('withdraw.explained')}</Text>
       <ActionButton
         label={t('withdraw')}
@@ -35,6 +33,6 @@ export function WithdrawalStatement({ planned: { caseRef, revision, state, facts
         revision={revision}
         fixed={{ by: 'person' }}
       />
-    </section>
+    </TitledSection>
   );
 }

@@ -2,6 +2,7 @@ import { Alert, List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useMoney } from '../../shared/form/money.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Part } from './layout.js';
 import type { BudgetLine, CasePlans, Plan } from './plan.js';
@@ -70,9 +71,7 @@ export function Outcome({ of: { outcome, isOutcomeUnavailable } }: { readonly of
           </List.Item>
         ))}
       </List>
-      <Text size="sm" c="dimmed">
-        {t('index.explained')}
-      </Text>
+      <SideNote>{t('index.explained')}</SideNote>
     </Part>
   );
 }

@@ -1,4 +1,5 @@
-import { List, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
+import { TextList } from '../../shared/ui/text-list.js';
 import { statedConcerns } from '../case/assessment.js';
 import type { OpenSafeguard, PlannedReturn } from '../case/planned-return.js';
 import { barWording } from '../case/voluntary.js';
@@ -10,11 +11,7 @@ function Listed({ heading, lines }: { readonly heading: string; readonly lines: 
   return (
     <>
       <Text>{heading}</Text>
-      <List>
-        {lines.map((line) => (
-          <List.Item key={line}>{line}</List.Item>
-        ))}
-      </List>
+      <TextList items={lines} />
     </>
   );
 }

@@ -4,6 +4,7 @@ import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { isHousing } from '@safeguard/vocabulary/services';
 import type { components } from '../../shared/api/schema.js';
 import { withFailedCheck } from '../../shared/reasons/failed-check.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import type { Journey } from '../journey/legs.js';
 import { nameOfPartner } from '../journey/travel.js';
 import type { PlannedReturn } from '../case/planned-return.js';
@@ -53,13 +54,7 @@ function ReasonsSection({ words: { t, cause }, letter, translated }: ReasonsSect
   return (
     <>
       <Title order={3}>{t('why')}</Title>
-      {letter.suspendedBecause.length > 0 && (
-        <List>
-          {withFailedCheck(letter.suspendedBecause).map((code) => (
-            <List.Item key={code}>{cause(code)}</List.Item>
-          ))}
-        </List>
-      )}
+      {letter.suspendedBecause.length > 0 && <TextList items={withFailedCheck(letter.suspendedBecause).map((code) => cause(code))} />}
       {letter.outcome !== 'suspended' && reasons.length > 0 && (
         <>
           {reasons.map((text) => (
@@ -140,11 +135,9 @@ function Arrival({ words, content }: TravelProps) {
       {letter.services.length > 0 && (
         <>
           <Text>{t('services')}</Text>
-          <List>
-            {letter.services.map((code) => (
-              <List.Item key={code}>{isHousing(code) && hasHome ? t('if-needed', { service: term(code) }) : term(code)}</List.Item>
-            ))}
-          </List>
+          <TextList
+            items={letter.services.map((code) => (isHousing(code) && hasHome ? t('if-needed', { service: term(code) }) : term(code)))}
+          />
           {letter.hasUnlistedServices === true && <Text>{t('more-services')}</Text>}
         </>
       )}

@@ -9,6 +9,7 @@ import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Destination } from '../history/review-diff.js';
@@ -42,11 +43,7 @@ function DimensionLine({ code, level, indicators, isRegional }: Dimension & { re
           </List.Item>
         ))}
       </List>
-      {isRegional && figures.some(({ region }) => region === null) && (
-        <Text size="xs" c="dimmed">
-          {t('destination.national')}
-        </Text>
-      )}
+      {isRegional && figures.some(({ region }) => region === null) && <SideNote size="xs">{t('destination.national')}</SideNote>}
     </Disclosure>
   );
 }

@@ -1,6 +1,7 @@
 import { Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { SideNote } from '../../shared/ui/notes.js';
 import { showsAssessmentProgress } from '../case/assessment.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useSafeguardReasons } from '../case/safeguard-reasons.js';
@@ -42,9 +43,7 @@ export function RiskPicture({ planned }: { readonly planned: PlannedReturn }) {
       </Term>
       <Term id="overall-level" title={t('facts:overall')} level={isAssessed ? review.overallLevel : null}>
         <Text size="sm">{t('overall.explained')}</Text>
-        <Text size="xs" c="dimmed">
-          {t('overall.calculated')}
-        </Text>
+        <SideNote size="xs">{t('overall.calculated')}</SideNote>
       </Term>
     </div>
   );

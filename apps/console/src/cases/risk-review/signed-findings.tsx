@@ -4,6 +4,7 @@ import { useFacts } from '../../shared/facts/facts.js';
 import { Card } from '../../shared/ui/card.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
 import { QueryErrors } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { useFiledAssessment } from '../assessment/assessment-view.js';
 import type { WrittenPart } from '../assessment/assessment-view.js';
@@ -89,11 +90,7 @@ export function SignedFindings({ planned }: { readonly planned: PlannedReturn })
       <QueryErrors queries={[found]} />
       {!found.isLoading && (parts.length > 0 || hasPlan || hasNote) && (
         <Card id="findings" title={t('risk-review:findings')}>
-          {parts.some(({ status }) => status === 'withheld') && (
-            <Text size="sm" c="dimmed">
-              {t('withheld.explained')}
-            </Text>
-          )}
+          {parts.some(({ status }) => status === 'withheld') && <SideNote>{t('withheld.explained')}</SideNote>}
           <div>
             {parts
               .toSorted((a, b) => rankOf(a) - rankOf(b))

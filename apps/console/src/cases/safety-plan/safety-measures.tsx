@@ -4,6 +4,7 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { InlineUserText, UserText } from '../../shared/ui/user-text.js';
@@ -24,11 +25,7 @@ function Measure({ row: { risk, measure, takenBy, service, due, isAgreed, isConf
     <div>
       {namesRisk && risk !== null && <Text fw={600}>{risk === 'other' ? t('risk.other') : nameOf(risk)}</Text>}
       {measure !== null && <UserText text={measure} />}
-      {measure !== null && takenBy === 'partner' && (
-        <Text size="xs" c="dimmed">
-          {t('partner-reads')}
-        </Text>
-      )}
+      {measure !== null && takenBy === 'partner' && <SideNote size="xs">{t('partner-reads')}</SideNote>}
       {noteForPartner !== null && (
         <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
           {t('note')}: <InlineUserText text={noteForPartner} />

@@ -1,4 +1,4 @@
-import { Anchor, List, Text, Title } from '@mantine/core';
+import { Anchor, List, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -6,6 +6,7 @@ import { api } from '../../shared/api/client.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 /** The page size. A full page may be followed by another page. */
 const FULL_PAGE = 100;
@@ -27,10 +28,7 @@ export function Calls({ title }: { readonly title: string }) {
   );
   useAllPages(waiting);
   return (
-    <section aria-labelledby="calls">
-      <Title order={2} id="calls" mb="xs">
-        {title}
-      </Title>
+    <TitledSection id="calls" title={title}>
       <Loaded query={waiting}>
         {(items) =>
           items.length === 0 ? (
@@ -49,6 +47,6 @@ export function Calls({ title }: { readonly title: string }) {
           )
         }
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,9 +1,10 @@
-import { Anchor, Text, Title } from '@mantine/core';
+import { Anchor, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { CallForm } from './call-form.js';
 
 /** Lists a case's evidence records for a monitor, with any requested copies. */
@@ -15,10 +16,7 @@ export function Documents({ planned }: { readonly planned: components['schemas']
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/document-calls', { params: { path: { caseRef } } });
   const callFor = (evidenceId: string) => data?.items.find((call) => call.evidenceId === evidenceId);
   return (
-    <section aria-labelledby="documents">
-      <Title order={2} id="documents" mb="xs">
-        {t('documents')}
-      </Title>
+    <TitledSection id="documents" title={t('documents')}>
       {evidence.length === 0 && <Text c="dimmed">{t('documents.none')}</Text>}
       <ul className="entries">
         {evidence.map(({ evidenceId, kind, issuerRole, validFrom }) => {
@@ -39,6 +37,6 @@ export function Documents({ planned }: { readonly planned: components['schemas']
           );
         })}
       </ul>
-    </section>
+    </TitledSection>
   );
 }

@@ -10,6 +10,7 @@ import { useFacts } from '../../shared/facts/facts.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { CallForm } from './call-form.js';
 
 type Month = components['schemas']['SampleMonthView'];
@@ -79,10 +80,10 @@ export function MonthCard({ month: { month: first, population, draw } }: { reado
       <Group justify="space-between">
         <Stack gap={2}>
           <Text fw={600}>{name}</Text>
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {t('population', { count: format.number(population) })}
             {draw !== null && ` · ${t('drawn', { count: format.number(draw.size), when: format.day(draw.drawnAt) })}`}
-          </Text>
+          </SideNote>
         </Stack>
         {!isOpen && population > 0 && (
           <Button variant="default" aria-label={`${t(draw === null ? 'draw' : 'show')}: ${name}`} onClick={() => setOpen(true)}>

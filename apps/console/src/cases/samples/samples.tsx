@@ -1,9 +1,10 @@
-import { Stack, Text, Title } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { ReportPage } from '../dashboard/report-page.js';
 import { Calls } from './calls.js';
 import { MonthCard } from './month.js';
@@ -20,10 +21,7 @@ export function Screen() {
   return (
     <ReportPage>
       <Calls title={t('calls')} />
-      <section aria-labelledby="months">
-        <Title order={2} id="months" mb="xs">
-          {t('months')}
-        </Title>
+      <TitledSection id="months" title={t('months')}>
         <Text mb="xs">{t('months.explained')}</Text>
         <Loaded query={months}>
           {({ items }) =>
@@ -38,7 +36,7 @@ export function Screen() {
             )
           }
         </Loaded>
-      </section>
+      </TitledSection>
       <WarningSigns />
     </ReportPage>
   );

@@ -1,4 +1,4 @@
-import { Alert, Anchor, Button, Checkbox, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Anchor, Button, Checkbox, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
@@ -7,6 +7,7 @@ import { supplyCopy } from '../../shared/api/send-file.js';
 import { reasonsField } from '../../shared/form/fields.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { useEvidenceSubjects } from '../travellers/who-travels.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
@@ -112,10 +113,7 @@ export function SupplyDocuments({ planned }: { readonly planned: Planned }) {
     const shown = (calls.data?.items ?? []).filter(({ suppliedAt }) => (suppliedAt === null ? 'wanted' : 'sent') === part);
     if (shown.length === 0) return null;
     return (
-      <section key={part} aria-labelledby={`copies-${part}`}>
-        <Title order={2} id={`copies-${part}`} mb="xs">
-          {t(part)}
-        </Title>
+      <TitledSection key={part} id={`copies-${part}`} title={t(part)}>
         {shown.map((call) =>
           call.suppliedAt !== null ? (
             <Paper key={call.callId} withBorder p="md" mb="xs">
@@ -129,7 +127,7 @@ export function SupplyDocuments({ planned }: { readonly planned: Planned }) {
             </Alert>
           ),
         )}
-      </section>
+      </TitledSection>
     );
   });
 }

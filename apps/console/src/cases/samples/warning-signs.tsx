@@ -1,10 +1,11 @@
-import { Anchor, List, Text, Title } from '@mantine/core';
+import { Anchor, List, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 const MAX_LISTED_CASES = 5;
 
@@ -14,10 +15,7 @@ export function WarningSigns() {
   const format = useFormat();
   const signs = api.useQuery('get', '/api/document-samples/signs', { params: { query: {} } });
   return (
-    <section aria-labelledby="signs">
-      <Title order={2} id="signs" mb="xs">
-        {t('signs')}
-      </Title>
+    <TitledSection id="signs" title={t('signs')}>
       <Text mb="xs">{t('signs.explained')}</Text>
       <Loaded query={signs}>
         {({ items }) =>
@@ -39,6 +37,6 @@ export function WarningSigns() {
           )
         }
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

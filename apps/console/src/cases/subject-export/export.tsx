@@ -1,9 +1,10 @@
-import { Button, Group, Text, Title } from '@mantine/core';
+import { Button, Group, Text } from '@mantine/core';
 import { PERSON_LANGUAGE_NAMES } from '@safeguard/vocabulary/languages';
 import type { PersonLanguage } from '@safeguard/vocabulary/languages';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import { download } from '../../shared/ui/download.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -55,10 +56,7 @@ export function Export({ caseRef }: { readonly caseRef: string }) {
     setFetching(false);
   };
   return (
-    <section aria-labelledby="export">
-      <Title order={2} id="export" mb="xs">
-        {t('export')}
-      </Title>
+    <TitledSection id="export" title={t('export')}>
       <Text mb="xs">{t('export.explained')}</Text>
       <ProveIdentity />
       <SamePerson
@@ -88,6 +86,6 @@ export function Export({ caseRef }: { readonly caseRef: string }) {
         </Button>
       </Group>
       {error !== undefined && <ProblemNotice error={error} />}
-    </section>
+    </TitledSection>
   );
 }

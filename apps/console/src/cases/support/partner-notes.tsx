@@ -1,7 +1,9 @@
-import { Alert, Button, Group, List, Paper, Stack, Text, Title } from '@mantine/core';
+import { Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { Caution } from '../../shared/ui/notes.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -98,13 +100,9 @@ export default function PartnerNotes({ planned }: { readonly planned: PlannedRet
   return (
     <>
       {conditions.length > 0 && (
-        <Alert color="yellow" role="note" title={t('conditions')}>
-          <List>
-            {conditions.map((condition) => (
-              <List.Item key={condition}>{t(`terms:condition.${condition}`)}</List.Item>
-            ))}
-          </List>
-        </Alert>
+        <Caution title={t('conditions')}>
+          <TextList items={conditions.map((condition) => t(`terms:condition.${condition}`))} />
+        </Caution>
       )}
       {open.length > 0 && (
         <section aria-labelledby="notes">

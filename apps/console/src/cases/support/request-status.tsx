@@ -2,6 +2,7 @@ import { Button, Group, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
@@ -40,10 +41,10 @@ export default function RequestStatus({ caseRef, partners, maySend }: Props) {
         </Text>
         <StatusBadge tone={TONES[status]}>{t(`request.${status}`)}</StatusBadge>
       </Group>
-      <Text size="sm" c="dimmed">
+      <SideNote>
         {paused ? t('request.paused-explained') : t(provisional ? 'request.suitable' : 'case:support.asked', { count: partners })}
         {request.isPauseShown === true && ` ${t('request.paused-shown')}`}
-      </Text>
+      </SideNote>
       {notifyAt !== null && (
         <Text size="sm">
           {t(provisional ? 'request.provisional-explained' : 'request.changes-waiting', { when: format.time(notifyAt) })}

@@ -8,6 +8,7 @@ import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { speaksForPerson } from '../../shared/app/roles.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 
@@ -86,9 +87,9 @@ export default function ServiceChoice({ planned: { caseRef, revision, state, sup
       </Group>
       {isTracing && choice === 'accepted' && <Alert color="yellow">{t('choice.tracing')}</Alert>}
       {record.isSuccess && (
-        <Alert color="green" role="status">
+        <Confirmation>
           {t('choice.done')} {endedTracing ? t('choice.no-tracing') : isKeptOpen && t('choice.kept-open')}
-        </Alert>
+        </Confirmation>
       )}
     </CheckedForm>
   );

@@ -1,7 +1,8 @@
-import { Table, Text } from '@mantine/core';
+import { Table } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 import { supportStatusOf } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
@@ -36,11 +37,11 @@ export function ServiceTable({ facts, support, doubts, hasLeft }: Props) {
             <Table.Th scope="row" fw={400}>
               {t(`terms:${code}`)}
               {unassessed && (
-                <Text size="sm" c="dimmed">
+                <SideNote>
                   {undocumented === undefined
                     ? t('table.unassessed')
                     : t('table.undocumented', { fact: nameOf(undocumented), record: nameOf(FACTS[undocumented].evidence) })}
-                </Text>
+                </SideNote>
               )}
             </Table.Th>
             <Table.Td>

@@ -1,7 +1,8 @@
-import { List, Radio, Stack } from '@mantine/core';
+import { Radio, Stack } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma } from '../../shared/ui/format.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import type { Entries } from './task-entries.js';
 import type { Question } from './tasks.js';
 import type { UsualAnswers } from './usual-answers.js';
@@ -21,11 +22,7 @@ export function ConfirmUsual({ usual: { questions, confirmation, withConfirmatio
     t(`usual.${id}`, { defaultValue: `${facts.map(nameOf).join(comma())}: ${answerOf(usual)}` });
   return (
     <Stack gap="xs">
-      <List spacing={4}>
-        {questions.map((question) => (
-          <List.Item key={question.id}>{statementOf(question)}</List.Item>
-        ))}
-      </List>
+      <TextList spacing={4} items={questions.map((question) => statementOf(question))} />
       <Radio.Group label={t('usual.question')} value={confirmation} onChange={(value) => keep(withConfirmation(value))}>
         <Stack mt="xs" gap="xs">
           <Radio value="yes" label={t('usual.yes')} required={isRequired} />

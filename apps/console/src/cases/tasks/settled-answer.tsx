@@ -1,6 +1,7 @@
 import { Button, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import type { Question } from './tasks.js';
 
 interface Props {
@@ -21,9 +22,9 @@ export function SettledAnswer({ question: { id, carriedOver }, answer, subject, 
         <Text size="sm">
           {nameOf(id)}: <b>{answerOf(answer, id)}</b>
         </Text>
-        <Text size="xs" c="dimmed">
+        <SideNote size="xs">
           {subject} {reason}
-        </Text>
+        </SideNote>
       </div>
       <Button variant="default" size="xs" aria-label={`${t('settled.change')}: ${nameOf(id)}`} onClick={change}>
         {t('settled.change')}

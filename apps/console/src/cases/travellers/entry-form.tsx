@@ -1,7 +1,8 @@
-import { Button, Group, Stack } from '@mantine/core';
+import { Stack } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 
@@ -34,14 +35,7 @@ export function EntryForm({ planned, suspends = 'will', label, action, isPending
       <Stack>
         {children}
         <SuspensionWarning planned={planned} certainty={suspends} />
-        <Group>
-          <Button type="submit" loading={isPending}>
-            {action}
-          </Button>
-          <Button variant="default" onClick={cancel}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <FormButtons submit={action} cancel={t('cancel')} isPending={isPending} onCancel={cancel} />
       </Stack>
     </CheckedForm>
   );

@@ -1,6 +1,7 @@
-import { Alert, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
+import { Caution } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useDownload } from '../../shared/ui/use-download.js';
@@ -30,9 +31,7 @@ export function Screen() {
   return (
     <Page title={t('menu')}>
       <Stack maw={760}>
-        <Alert color="yellow" role="note">
-          {t('draft')}
-        </Alert>
+        <Caution>{t('draft')}</Caution>
         {PAPERS.map((paper) => (
           <Paper key={paper} withBorder p="md" component="section" aria-labelledby={paper}>
             <Stack gap="xs">

@@ -8,6 +8,7 @@ import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
@@ -57,11 +58,11 @@ export function Screen() {
                   <Text size="sm">
                     {t('case', { reference: caseNumberOf(caseRef) })} · {format.time(at)}
                   </Text>
-                  <Text size="sm" c="dimmed">
+                  <SideNote>
                     {transferGround !== null && `${t('terms:transfer-ground')}: ${t(`terms:transfer-ground.${transferGround}`)} · `}
                     {accountName(actor)} · {organisationName(organisation)} ·{' '}
                     {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
-                  </Text>
+                  </SideNote>
                 </Stack>
               </Paper>
             )}

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { caseNumberDigits, caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,8 +10,10 @@ import { optionsOf, reasonsField } from '../../shared/form/fields.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { InlineUserText } from '../../shared/ui/user-text.js';
 import { Export } from '../../cases/subject-export/export.js';
 
@@ -25,10 +27,7 @@ function DisclosureCheck({ caseRef }: { readonly caseRef: string }) {
   const check = api.useMutation('post', '/api/returns/{caseRef}/disclosure-check');
   const record = (outcome: 'favourable' | 'adverse') => check.mutate({ params: { path: { caseRef } }, body: { outcome } });
   return (
-    <section aria-labelledby="check">
-      <Title order={2} id="check" mb="xs">
-        {t('check')}
-      </Title>
+    <TitledSection id="check" title={t('check')}>
       <Text mb="xs">{t('check.explained')}</Text>
       <Group>
         <Button variant="default" loading={check.isPending} onClick={() => record('favourable')}>
@@ -44,7 +43,7 @@ function DisclosureCheck({ caseRef }: { readonly caseRef: string }) {
         </Alert>
       )}
       {check.error !== null && <ProblemNotice error={check.error} isWrite />}
-    </section>
+    </TitledSection>
   );
 }
 
@@ -55,10 +54,7 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
   const hold = api.useQuery('get', '/api/returns/{caseRef}/legal-hold', { params });
   const groundSeen = hold.data?.grounds.at(-1)?.actId;
   return (
-    <section aria-labelledby="legal">
-      <Title order={2} id="legal" mb="xs">
-        {t('legal')}
-      </Title>
+    <TitledSection id="legal" title={t('legal')}>
       <Loaded query={hold}>
         {({ isHeld, grounds }) => (
           <Stack>
@@ -88,7 +84,7 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
           </Stack>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -97,17 +93,12 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
   const [holds, setHolds] = useState<readonly Hold[]>([]);
   const [isErased, setErased] = useState(false);
   return (
-    <section aria-labelledby="erase">
-      <Title order={2} id="erase" mb="xs">
-        {t('erase')}
-      </Title>
+    <TitledSection id="erase" title={t('erase')}>
       <Text mb="xs">
         {t('reference.case', { number: caseNumberOf(caseRef) })}. {t('erase.explained')}
       </Text>
       {isErased ? (
-        <Alert color="green" role="status">
-          {t('erase.done')}
-        </Alert>
+        <Confirmation>{t('erase.done')}</Confirmation>
       ) : (
         <ApiForm
           path="/api/returns/{caseRef}/erasure"
@@ -132,7 +123,7 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
           onDone={() => setErased(true)}
         />
       )}
-    </section>
+    </TitledSection>
   );
 }
 

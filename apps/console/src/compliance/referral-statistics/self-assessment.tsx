@@ -5,6 +5,7 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { PrintButton } from '../../shared/ui/print-button.js';
 import { ReportPage } from '../../cases/dashboard/report-page.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
@@ -93,9 +94,7 @@ export function Screen() {
       <Loaded query={found}>
         {({ items }) => (
           <>
-            <Text size="sm" c="dimmed">
-              {format.time(new Date(found.dataUpdatedAt).toISOString())}
-            </Text>
+            <SideNote>{format.time(new Date(found.dataUpdatedAt).toISOString())}</SideNote>
             {items.map((assessment) => (
               <Report key={assessment.mechanism} assessment={assessment} />
             ))}

@@ -5,6 +5,7 @@ import { Card } from '../../shared/ui/card.js';
 import { csvOf } from '../../shared/ui/csv.js';
 import { download } from '../../shared/ui/download.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { csvRowsOf } from './figure-rows.js';
 import type { Bar, Figures } from './figure-rows.js';
 import { useFigureWords } from './use-figure-words.js';
@@ -54,11 +55,7 @@ export function BarTable({ title, of, file, note, measure, totalHref, empty, sca
         )
       }
     >
-      {note !== undefined && all.length > 0 && (
-        <Text size="sm" c="dimmed">
-          {note}
-        </Text>
-      )}
+      {note !== undefined && all.length > 0 && <SideNote>{note}</SideNote>}
       {all.length === 0 ? (
         <Text c="dimmed">{empty ?? t('none')}</Text>
       ) : (

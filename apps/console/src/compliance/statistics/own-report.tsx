@@ -1,4 +1,4 @@
-import { Alert, Button, Group, NativeSelect, SimpleGrid, Stack, Text } from '@mantine/core';
+import { Button, Group, NativeSelect, SimpleGrid, Stack, Text } from '@mantine/core';
 import { Download } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,6 +9,7 @@ import type { components } from '../../shared/api/schema.js';
 import type { Language } from '../../shared/app/language.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Caution } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useRemembered } from '../../shared/ui/remembered.js';
 import { useDownload } from '../../shared/ui/use-download.js';
@@ -84,9 +85,7 @@ function OwnReport() {
   const found = api.useQuery('get', '/api/statistics/intake/report', { params: { query: period } }, { enabled: isPeriod(period) });
   return (
     <ReportPage actions={isPeriod(period) && <ExportButton period={period} />}>
-      <Alert color="yellow" role="note" title={t('internal')}>
-        {t('report.explained')}
-      </Alert>
+      <Caution title={t('internal')}>{t('report.explained')}</Caution>
       <Group align="flex-start">
         <PeriodFields period={period} change={setPeriod} />
         <NativeSelect

@@ -1,9 +1,10 @@
-import { Table, Text, Title } from '@mantine/core';
+import { Table, Text } from '@mantine/core';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 
 type Shares = components['schemas']['ProcedureShares'];
@@ -17,10 +18,7 @@ function ShareTable({ by, rows }: { readonly by: keyof Shares; readonly rows: Sh
   const title = t(`procedure.${by}`);
   const head = [t('procedure.organisation'), t('procedure.decided'), t('procedure.own-request'), t('procedure.share')];
   return (
-    <section aria-labelledby={heading}>
-      <Title order={2} id={heading} mb="xs">
-        {title}
-      </Title>
+    <TitledSection id={heading} title={title}>
       {rows.length === 0 ? (
         <Text c="dimmed">{t('year.none')}</Text>
       ) : (
@@ -37,7 +35,7 @@ function ShareTable({ by, rows }: { readonly by: keyof Shares; readonly rows: Sh
           ))}
         </WideTable>
       )}
-    </section>
+    </TitledSection>
   );
 }
 

@@ -9,6 +9,7 @@ import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
+import { Confirmation, SideNote } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { InlineUserText, UserText } from '../../shared/ui/user-text.js';
@@ -33,9 +34,9 @@ function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
       <Group justify="space-between" align="flex-start">
         <Stack gap={2} flex="1 1 16rem">
           <Text fw={600}>{name}</Text>
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {[isFromRestore ? null : t(`source.${source}`), document, format.time(orderedAt)].filter((part) => part !== null).join(' · ')}
-          </Text>
+          </SideNote>
           <UserText size="sm" text={isFromRestore ? t('restored') : reasons} />
           {endedAt !== null && (
             <Text size="sm">
@@ -82,11 +83,7 @@ export function Screen() {
       {ordered !== undefined && ordered.onTheWay > 0 && (
         <Alert color="red">{t('on-the-way', { count: format.number(ordered.onTheWay) })}</Alert>
       )}
-      {ordered !== undefined && (
-        <Alert color="green" role="status">
-          {t('ordered', { count: format.number(ordered.held) })}
-        </Alert>
-      )}
+      {ordered !== undefined && <Confirmation>{t('ordered', { count: format.number(ordered.held) })}</Confirmation>}
       {isOrdering && (
         <OrderForm
           onDone={(answer) => {

@@ -1,9 +1,10 @@
-import { Button, List, Table, Text, Title } from '@mantine/core';
+import { Button, List, Table, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { arrow, useFormat } from '../../shared/ui/format.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 import { useFigureWording } from '../world/figure-wording.js';
 import { useIndicatorName } from '../world/indicator-name.js';
@@ -22,10 +23,7 @@ export function Differences({ differences, all }: { readonly differences: readon
   const regionName = useRegionName();
   const wording = useFigureWording();
   return (
-    <section aria-labelledby="differences">
-      <Title order={2} id="differences" mb="xs">
-        {t('differences', { count: format.number(all) })}
-      </Title>
+    <TitledSection id="differences" title={t('differences', { count: format.number(all) })}>
       {differences.length === 0 ? (
         <Text c="dimmed">{t('differences.none')}</Text>
       ) : (
@@ -52,7 +50,7 @@ export function Differences({ differences, all }: { readonly differences: readon
           {t('differences.all')}
         </Button>
       )}
-    </section>
+    </TitledSection>
   );
 }
 
@@ -62,10 +60,7 @@ export function EventDifferences({ differences }: { readonly differences: readon
   if (differences.length === 0) return null;
   const labelOf = (value: 'yes' | 'no' | 'unknown' | null): string => (value === null ? t('value.over') : t(`value.${value}`));
   return (
-    <section aria-labelledby="event-differences">
-      <Title order={2} id="event-differences" mb="xs">
-        {t('menu.events')}
-      </Title>
+    <TitledSection id="event-differences" title={t('menu.events')}>
       <List>
         {differences.map(({ country, flag, key, text, from, to, since, ends }) => (
           <List.Item key={`${country} ${flag} ${key}`}>
@@ -76,6 +71,6 @@ export function EventDifferences({ differences }: { readonly differences: readon
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }

@@ -9,6 +9,7 @@ import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { isLongAgo } from '../../shared/ui/long-ago.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { InlineUserText } from '../../shared/ui/user-text.js';
 import { EventForm } from './event-form.js';
@@ -135,11 +136,7 @@ function EnteredNotice({ entered }: { readonly entered: Entered }) {
   // A crisis event outdates only the evidence written before its first day.
   if (flag === 'crisisEvent' && value !== 'no' && isLongAgo(from))
     return <Alert color="yellow">{t('entered.long-ago', { day: format.dayInWords(from) })}</Alert>;
-  return (
-    <Alert color="green" role="status">
-      {stands ? t('entered', { count: format.atMost(affectedReturns) }) : t('override.waits')}
-    </Alert>
-  );
+  return <Confirmation>{stands ? t('entered', { count: format.atMost(affectedReturns) }) : t('override.waits')}</Confirmation>;
 }
 
 /** Enters and ends events that occur between two editions of the figures. Every affected open return is reviewed again. */

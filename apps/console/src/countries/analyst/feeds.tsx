@@ -1,10 +1,12 @@
-import { Alert, Anchor, Badge, Group, List, Paper, Stack, Text, Title } from '@mantine/core';
+import { Alert, Anchor, Badge, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Caution, SideNote } from '../../shared/ui/notes.js';
+import { TextList } from '../../shared/ui/text-list.js';
 
 type Feed = components['schemas']['CountryFeedView'];
 
@@ -17,12 +19,12 @@ function Waiting({ waiting: { importId, countries } }: { readonly waiting: NonNu
   const format = useFormat();
   const names = countries.slice(0, COUNTRIES_SHOWN).map(format.country).join(', ');
   return (
-    <Alert color="yellow" role="note">
+    <Caution>
       <Text size="sm">{t('feed.waiting', { countries: countries.length > COUNTRIES_SHOWN ? `${names}, …` : names })}</Text>
       <Anchor component={Link} href={`/indicator-imports/${importId}`} size="sm" fw={600}>
         {t('feed.review')}
       </Anchor>
-    </Alert>
+    </Caution>
   );
 }
 
@@ -42,11 +44,7 @@ function FeedCard({ feed }: { readonly feed: Feed }) {
             {t(`feed.${feed.state}`)}
           </Badge>
         </Group>
-        {times.length > 0 && (
-          <Text size="sm" c="dimmed">
-            {times.join(' · ')}
-          </Text>
-        )}
+        {times.length > 0 && <SideNote>{times.join(' · ')}</SideNote>}
         {feed.detail !== null && (
           <Alert color="red" role="note">
             <Text size="sm">{t('feed.unchanged')}</Text>
@@ -57,14 +55,10 @@ function FeedCard({ feed }: { readonly feed: Feed }) {
         )}
         {feed.waiting !== null && <Waiting waiting={feed.waiting} />}
         {feed.unassigned.length > 0 && (
-          <Alert color="yellow" role="note">
+          <Caution>
             <Text size="sm">{t('feed.unassigned')}</Text>
-            <List size="sm" lang="en" dir="ltr">
-              {feed.unassigned.map((entry) => (
-                <List.Item key={entry}>{entry}</List.Item>
-              ))}
-            </List>
-          </Alert>
+            <TextList size="sm" lang="en" dir="ltr" items={feed.unassigned} />
+          </Caution>
         )}
       </Stack>
     </Paper>

@@ -1,4 +1,4 @@
-import { Alert, Button, Group, List, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, Group, List, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../../shared/api/client.js';
@@ -8,9 +8,12 @@ import { useFacts } from '../../shared/facts/facts.js';
 import { useLastRead } from '../../shared/ui/last-read.js';
 import { arrow, comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Caution, Confirmation, SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
+import { TextList } from '../../shared/ui/text-list.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { useFigureWording } from '../world/figure-wording.js';
 import { ChangeImpact } from '../world/change-impact.js';
 import { CountryRemarks } from '../world/country-remarks.js';
@@ -25,10 +28,7 @@ function AffectedReturns({ found: { affectedReturns, affectedCountries } }: { re
   const { t } = useTranslation('analyst');
   const format = useFormat();
   return (
-    <section aria-labelledby="touched">
-      <Title order={2} id="touched" mb="xs">
-        {t('import.touched', { count: format.atMost(affectedReturns) })}
-      </Title>
+    <TitledSection id="touched" title={t('import.touched', { count: format.atMost(affectedReturns) })}>
       <List>
         {affectedCountries
           .filter(({ returns }) => returns > 0)
@@ -38,7 +38,7 @@ function AffectedReturns({ found: { affectedReturns, affectedCountries } }: { re
             </List.Item>
           ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -52,7 +52,7 @@ function Lowered({ lowered }: { readonly lowered: Import['lowered'] }) {
   const { nameOf } = useFacts();
   if (lowered.length === 0) return null;
   return (
-    <Alert color="yellow" role="note">
+    <Caution>
       <Text fw={600}>{t('import.lowered')}</Text>
       <List size="sm">
         {lowered.map(({ country, region, dimension, from, to }) => (
@@ -63,7 +63,7 @@ function Lowered({ lowered }: { readonly lowered: Import['lowered'] }) {
           </List.Item>
         ))}
       </List>
-    </Alert>
+    </Caution>
   );
 }
 
@@ -111,9 +111,7 @@ function ImportPage({ importId }: { readonly importId: string }) {
         {(file) => (
           <Stack gap="lg">
             {apply.isSuccess && waitingId !== importId && (
-              <Alert color="green" role="status">
-                {t('import.done', { count: apply.data.changedCountries.length })}
-              </Alert>
+              <Confirmation>{t('import.done', { count: apply.data.changedCountries.length })}</Confirmation>
             )}
             {waitingId !== null && waitingId !== importId && <HeldValues importId={waitingId} />}
             {file.awaitsSecondAnalyst && (
@@ -129,9 +127,7 @@ function ImportPage({ importId }: { readonly importId: string }) {
                 changes: format.number(file.changes),
               })}
             </Text>
-            <Text size="sm" c="dimmed">
-              {t('import.licence', { licence: file.licence })}
-            </Text>
+            <SideNote>{t('import.licence', { licence: file.licence })}</SideNote>
             <SkippedContent found={file} />
             <CountryRemarks remarks={file.remarks} />
             {file.status === 'previewed' && (
@@ -140,9 +136,9 @@ function ImportPage({ importId }: { readonly importId: string }) {
                 <AffectedReturns found={file} />
                 <Lowered lowered={file.lowered} />
                 {file.isLook === false && (
-                  <Alert color="yellow" role="note">
+                  <Caution>
                     {t('import.no-look')} {file.lacksCountries && t('import.lacks-countries')}
-                  </Alert>
+                  </Caution>
                 )}
                 {apply.error !== null && <ProblemNotice error={apply.error} isWrite />}
                 {reject.error !== null && <ProblemNotice error={reject.error} isWrite />}
@@ -161,13 +157,7 @@ function ImportPage({ importId }: { readonly importId: string }) {
                 </Group>
               </>
             )}
-            {file.notes.length > 0 && (
-              <List size="sm">
-                {file.notes.map((note) => (
-                  <List.Item key={note}>{noteOf(note)}</List.Item>
-                ))}
-              </List>
-            )}
+            {file.notes.length > 0 && <TextList size="sm" items={file.notes.map((note) => noteOf(note))} />}
             <EventDifferences differences={file.eventDifferences} />
             <Differences differences={file.differences} all={file.changes} />
           </Stack>

@@ -1,10 +1,11 @@
-import { Anchor, Badge, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { Anchor, Badge, Group, Paper, Stack, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { useFigureWording } from '../world/figure-wording.js';
 import { Feeds } from './feeds.js';
@@ -40,9 +41,7 @@ export function Screen() {
                     <Anchor component={Link} href={`/indicator-imports/${importId}`} fw={600} lang="en">
                       {publisher}, {wording.edition(edition)}
                     </Anchor>
-                    <Text size="sm" c="dimmed">
-                      {format.time(previewedAt)}
-                    </Text>
+                    <SideNote>{format.time(previewedAt)}</SideNote>
                   </Stack>
                   <Badge variant="dot" tt="none" color={status === 'applied' ? 'green' : 'yellow'}>
                     {t(awaitsSecondAnalyst ? 'import.waiting' : `import.${status}`)}

@@ -1,7 +1,8 @@
-import { Alert, List, Text } from '@mantine/core';
+import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { Caution } from '../../shared/ui/notes.js';
 
 /**
  * Lists file content that no country profile will include. It stays visible after the import, because its events must still be entered by
@@ -17,7 +18,7 @@ export function SkippedContent({ found: { leftOut, unplaced } }: { readonly foun
     <>
       {rows.length > 0 && <Text size="sm">{t('import.left-out', { rows: rows.join(comma()) })}</Text>}
       {unplaced.count > 0 && (
-        <Alert color="yellow" role="note">
+        <Caution>
           <Text fw={600}>{t('import.unplaced')}</Text>
           <List size="sm">
             {[...new Set(unplaced.names)].map((name) => (
@@ -27,7 +28,7 @@ export function SkippedContent({ found: { leftOut, unplaced } }: { readonly foun
             ))}
             {unplaced.count > unplaced.names.length && <List.Item>+ {format.number(unplaced.count - unplaced.names.length)}</List.Item>}
           </List>
-        </Alert>
+        </Caution>
       )}
     </>
   );

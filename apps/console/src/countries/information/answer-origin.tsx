@@ -1,9 +1,9 @@
-import { Text } from '@mantine/core';
 import type { CountryTopic } from '@safeguard/vocabulary/country-information';
 import type { EnquiryTopic } from '@safeguard/vocabulary/enquiries';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { Mark } from './source-line.js';
 
@@ -36,11 +36,11 @@ export function AnswerOrigin({ answer }: { readonly answer: Origin }) {
   const { partnerName = null, country, region, answeredOn, status = 'current' } = answer;
   const place = region === null ? format.country(country) : regionName(region);
   return (
-    <Text size="xs" c="dimmed">
+    <SideNote size="xs">
       {[t('localAnswer'), ...(partnerName === null ? [] : [isolated(partnerName)]), place, format.day(answeredOn), ...basisOf(answer)].join(
         ' · ',
       )}{' '}
       {status !== 'current' && <Mark color="red">{t(`localAnswer.${status}`)}</Mark>}
-    </Text>
+    </SideNote>
   );
 }

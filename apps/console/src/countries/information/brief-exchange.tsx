@@ -6,6 +6,7 @@ import { problemOf } from '../../shared/api/problem.js';
 import type { components } from '../../shared/api/schema.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useDownload } from '../../shared/ui/use-download.js';
 import { FilePicker } from './file-picker.js';
@@ -83,9 +84,9 @@ export function BriefExchange({ country, entries }: Props) {
         />
         {imported.error !== null && <RefusedFile error={imported.error} />}
         {imported.data !== undefined && (
-          <Alert color="green" role="status">
+          <Confirmation>
             {t('import.done', { added: format.number(imported.data.added), known: format.number(imported.data.known) })}
-          </Alert>
+          </Confirmation>
         )}
       </Stack>
     </Disclosure>

@@ -1,10 +1,11 @@
-import { Button, Checkbox, Group, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
+import { Checkbox, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { today } from '../../shared/form/fields.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useDraft } from '../../shared/ui/form-state.js';
 import { useLanguages } from '../../shared/ui/languages.js';
@@ -108,20 +109,15 @@ export function ReportForm({ country, replaced, onDone, onCancel }: Props) {
         <NativeSelect {...field('language')} data={languages} maw={320} />
         <TextInput {...field('address')} type="url" dir="ltr" maxLength={1_000} />
         <TextInput {...field('licence')} dir="auto" maxLength={200} />
-        <Group>
-          <Button type="submit" loading={upload.isPending}>
-            {submit}
-          </Button>
-          <Button
-            variant="default"
-            onClick={() => {
-              clearDraft();
-              onCancel();
-            }}
-          >
-            {t('app:form.cancel')}
-          </Button>
-        </Group>
+        <FormButtons
+          submit={submit}
+          cancel={t('app:form.cancel')}
+          isPending={upload.isPending}
+          onCancel={() => {
+            clearDraft();
+            onCancel();
+          }}
+        />
       </Stack>
     </CheckedForm>
   );

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
 import { daysSince } from '../../shared/ui/long-ago.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import { OriginalLink } from './original-link.js';
@@ -120,8 +121,8 @@ export function Provenance({ sources, notes }: { readonly sources: readonly Sour
   if (sources.length > 0)
     return sources.map((source, index) => <SourceLine key={index} source={source} notes={index === sources.length - 1 ? notes : []} />);
   return (
-    <Text size="xs" c="dimmed">
+    <SideNote size="xs">
       <Notes notes={notes} />
-    </Text>
+    </SideNote>
   );
 }

@@ -3,6 +3,7 @@ import { useQueries, useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { CardList } from './card-list.js';
 import type { Entry } from './entry-card.js';
 import type { FoundAction } from './found.js';
@@ -38,11 +39,7 @@ export function TopicPassages({ country, topic, limit, above, action }: Props) {
       {({ items, partlyRead }) => (
         <>
           {(above ?? []).length === 0 && <UnreadPages reports={partlyRead} />}
-          {above === undefined && items.length === 0 && (
-            <Text size="sm" c="dimmed">
-              {t('topic.no-passage', { topic: name })}
-            </Text>
-          )}
+          {above === undefined && items.length === 0 && <SideNote>{t('topic.no-passage', { topic: name })}</SideNote>}
           {above !== undefined && items.some(isNew) && <Text fw={600}>{label}</Text>}
           {items.some(isNew) && (
             <CardList label={label}>

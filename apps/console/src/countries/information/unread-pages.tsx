@@ -1,6 +1,7 @@
-import { Alert, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
+import { Caution } from '../../shared/ui/notes.js';
 import { OriginalLink } from './original-link.js';
 import type { Report } from './report-form.js';
 
@@ -19,7 +20,7 @@ export function UnreadPages({ reports }: { readonly reports: readonly Report[] }
   if (partlyRead.length === 0) return null;
   const range = (run: readonly number[]): string => isolated(run.map((page) => format.number(page)).join('–'));
   return (
-    <Alert color="yellow" role="note">
+    <Caution>
       <Text size="sm">{t('unread.explained')}</Text>
       {partlyRead.map(({ reportId, title, unreadPages, hasOriginal }) => (
         <Text key={reportId} size="sm" style={{ overflowWrap: 'anywhere' }}>
@@ -27,6 +28,6 @@ export function UnreadPages({ reports }: { readonly reports: readonly Report[] }
           <OriginalLink reportId={reportId} title={title} page={unreadPages[0]} hasOriginal={hasOriginal} />
         </Text>
       ))}
-    </Alert>
+    </Caution>
   );
 }

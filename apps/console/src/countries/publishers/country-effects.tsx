@@ -1,8 +1,9 @@
-import { Button, Table, Text, Title } from '@mantine/core';
+import { Button, Table, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { arrow, useFormat } from '../../shared/ui/format.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 import { LevelBadge } from '../world/level.js';
 
@@ -20,10 +21,7 @@ export function CountryEffects({ countries, dimension }: { readonly countries: r
     .map((effect) => ({ ...effect, name: format.country(effect.country) }))
     .sort((a, b) => Number(isRaised(b)) - Number(isRaised(a)) || a.name.localeCompare(b.name));
   return (
-    <section aria-labelledby="effects">
-      <Title order={2} id="effects" mb="xs">
-        {t('countries')}
-      </Title>
+    <TitledSection id="effects" title={t('countries')}>
       <Text mb="xs">
         {t('countries.summary', { all: format.number(countries.length), raised: format.number(countries.filter(isRaised).length) })}
       </Text>
@@ -49,6 +47,6 @@ export function CountryEffects({ countries, dimension }: { readonly countries: r
           {t('countries.all')}
         </Button>
       )}
-    </section>
+    </TitledSection>
   );
 }

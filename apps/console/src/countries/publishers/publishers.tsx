@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { StatusBadge } from './status-badge.js';
 
@@ -31,9 +32,9 @@ export function Screen() {
                       <Anchor component={Link} href={`/publishers/${one.publisherId}`} fw={600}>
                         <bdi>{one.title}</bdi>
                       </Anchor>
-                      <Text size="sm" c="dimmed">
+                      <SideNote>
                         <bdi>{one.publisher}</bdi> · {t(`terms:${one.dimension as 'D1'}`)}
-                      </Text>
+                      </SideNote>
                     </Stack>
                     <StatusBadge of={one} />
                   </Group>

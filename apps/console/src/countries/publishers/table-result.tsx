@@ -1,6 +1,7 @@
 import { Alert, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
+import { Caution } from '../../shared/ui/notes.js';
 import type { Table } from './uploaded-table.js';
 
 /** Summarises what the current choices would import, for which period, and what they leave out. */
@@ -32,16 +33,8 @@ export function TableResult({ table }: { readonly table: Table }) {
           {t('undated', { names: listed(undated) })}
         </Alert>
       )}
-      {unnamedRows > 0 && (
-        <Alert color="yellow" role="note">
-          {t('unnamed', { count: unnamedRows })}
-        </Alert>
-      )}
-      {hasRepeats && (
-        <Alert color="yellow" role="note">
-          {t(layout.yearColumn === undefined ? 'repeats' : 'repeats.in-year')}
-        </Alert>
-      )}
+      {unnamedRows > 0 && <Caution>{t('unnamed', { count: unnamedRows })}</Caution>}
+      {hasRepeats && <Caution>{t(layout.yearColumn === undefined ? 'repeats' : 'repeats.in-year')}</Caution>}
     </Stack>
   );
 }

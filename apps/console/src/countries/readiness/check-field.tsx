@@ -1,7 +1,9 @@
-import { Alert, Checkbox, Group, List, Paper, Radio, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Checkbox, Group, Paper, Radio, Stack, Text, TextInput, Title } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { RegionsSelect } from '../analyst/region-fields.js';
 import { useFigureWording } from '../world/figure-wording.js';
 import { isFinding, lacksTreaty } from './answers.js';
@@ -47,14 +49,7 @@ function useOnRecord(check: Check, destinations: readonly Destination[]): string
 
 function Treaties({ answer, isSubmitted, onChange }: Pick<Props, 'answer' | 'isSubmitted' | 'onChange'>) {
   const { t } = useTranslation(['readiness', 'world']);
-  if (answer.choice !== 'not-all')
-    return (
-      <List size="sm" c="dimmed">
-        {TREATIES.map((treaty) => (
-          <List.Item key={treaty}>{t(`world:treaty.${treaty}`)}</List.Item>
-        ))}
-      </List>
-    );
+  if (answer.choice !== 'not-all') return <TextList size="sm" c="dimmed" items={TREATIES.map((treaty) => t(`world:treaty.${treaty}`))} />;
   return (
     <Checkbox.Group
       label={t('not-party-to')}
@@ -93,9 +88,9 @@ export function CheckField(props: Props) {
           <StatusBadge status={status} />
         </Group>
         {only?.checkedOn != null && (
-          <Text size="sm" c="dimmed">
+          <SideNote>
             {t('last-check', { when: format.day(only.checkedOn) })} · <bdi>{only.source}</bdi>
-          </Text>
+          </SideNote>
         )}
         {onRecord.map((line) => (
           <Text key={line} size="sm" fw={600}>

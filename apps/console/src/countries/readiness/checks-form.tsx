@@ -1,8 +1,9 @@
-import { Alert, Button, Group, Stack, Text, TextInput } from '@mantine/core';
+import { Alert, Button, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { useDraft } from '../../shared/ui/form-state.js';
@@ -80,20 +81,15 @@ export function ChecksForm({ destinations, titleOrder = 2, onCancel, onDone }: P
           />
         ))}
         {isSubmitted && isEmpty && <Alert color="red">{t('record.empty')}</Alert>}
-        <Group>
-          <Button type="submit" loading={record.isPending}>
-            {t('record')}
-          </Button>
-          <Button
-            variant="default"
-            onClick={() => {
-              clearDraft();
-              onCancel();
-            }}
-          >
-            {t('analyst:cancel')}
-          </Button>
-        </Group>
+        <FormButtons
+          submit={t('record')}
+          cancel={t('analyst:cancel')}
+          isPending={record.isPending}
+          onCancel={() => {
+            clearDraft();
+            onCancel();
+          }}
+        />
       </Stack>
     </CheckedForm>
   );

@@ -1,10 +1,11 @@
-import { Alert, Button, List, Text } from '@mantine/core';
+import { Button, List, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { HeldValues } from '../analyst/held-values.js';
 import { ChecksForm } from './checks-form.js';
 import type { Check } from './destination.js';
@@ -69,11 +70,7 @@ export function CountryChecks({ country, due, figures }: Props) {
     );
   return (
     <>
-      {recorded !== undefined && (
-        <Alert color="green" role="status">
-          {t('recorded', { countries: format.country(country) })}
-        </Alert>
-      )}
+      {recorded !== undefined && <Confirmation>{t('recorded', { countries: format.country(country) })}</Confirmation>}
       {recorded?.waitingImportId != null && <HeldValues importId={recorded.waitingImportId} />}
       <Text>{due.length === 0 ? t('none-awaited') : `${t('need.checks')}: ${due.map((check) => t(`check.${check}`)).join(comma())}`}</Text>
       <LastChecks figures={figures} />

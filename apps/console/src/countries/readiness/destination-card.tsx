@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { isFlag } from '../world/flags.js';
 import { formFor, isDue } from './destination.js';
 import type { CheckStatus, Destination } from './destination.js';
@@ -101,9 +102,7 @@ export function DestinationCard({ destination, isSelected, onSelect }: Props) {
               </Anchor>
               <StatusBadge status={status} />
             </Group>
-            <Text size="sm" c="dimmed">
-              {summary.join(' · ')}
-            </Text>
+            <SideNote>{summary.join(' · ')}</SideNote>
             <Needs destination={destination} />
           </Stack>
           <Button component={Link} href={formFor([country])} variant="default" aria-label={`${t('record')}: ${name}`}>

@@ -1,10 +1,11 @@
-import { Accordion, Alert, Anchor, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
+import { Accordion, Anchor, Button, Group, Paper, Stack, Text, Title } from '@mantine/core';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import type { components } from '../../shared/api/schema.js';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
 import { ApiForm } from '../../shared/form/api-form.js';
+import { Caution, SideNote } from '../../shared/ui/notes.js';
 import { useIndicatorName } from '../world/indicator-name.js';
 import { StatusBadge, useExpiry } from './status.js';
 
@@ -25,9 +26,7 @@ function Actions({ of, onClose }: { readonly of: Edition; readonly onClose: () =
   return (
     <>
       {laterEditions.length > 0 && (
-        <Alert color="yellow" role="note" title={t('edition.later', { edition: laterEditions.map(isolated).join(comma()) })}>
-          {t('edition.later-explained')}
-        </Alert>
+        <Caution title={t('edition.later', { edition: laterEditions.map(isolated).join(comma()) })}>{t('edition.later-explained')}</Caution>
       )}
       {next === null && <Text size="sm">{t('edition.limit')}</Text>}
       {pending !== null && (
@@ -89,9 +88,9 @@ function EditionCard({ of }: { readonly of: Edition }) {
           </Text>
           <StatusBadge status={status} />
         </Group>
-        <Text size="sm" c="dimmed">
+        <SideNote>
           {[expiryOf(of), t('edition.countries', { count: countries }), ...indicators.map((code) => nameOf(code))].join(' · ')}
-        </Text>
+        </SideNote>
         {extension !== null && (
           <Text size="sm">
             {t('edition.extended', { span: format.span(extension.months, 'month'), when: format.day(extension.confirmedOn) })}

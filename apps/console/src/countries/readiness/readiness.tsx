@@ -1,10 +1,11 @@
-import { Alert, Button, Text } from '@mantine/core';
+import { Button, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation, useSearch } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { HeldValues } from '../analyst/held-values.js';
 import { AwaitingSecond } from '../analyst/second-analyst.js';
@@ -47,11 +48,7 @@ export function Screen() {
   return (
     <Page key="list" title={t('analyst:menu.readiness')}>
       <Text>{t('intro')}</Text>
-      {recorded.length > 0 && (
-        <Alert color="green" role="status">
-          {t('recorded', { countries: recorded.map(format.country).join(comma()) })}
-        </Alert>
-      )}
+      {recorded.length > 0 && <Confirmation>{t('recorded', { countries: recorded.map(format.country).join(comma()) })}</Confirmation>}
       {waitingId !== null && <HeldValues importId={waitingId} />}
       {due.length > 0 && (
         <Button component={Link} href="/readiness?renew" w="fit-content">

@@ -5,6 +5,7 @@ import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Card, CardList } from '../information/card-list.js';
 import { formFor } from './destination.js';
 import { renewalsOf } from './due-checks.js';
@@ -28,9 +29,9 @@ function DueCard({ destination: { country, events }, checks, isSelected, onSelec
         {checks.map((due) => (
           <List.Item key={due.check}>
             {t(`question.${due.check}`)}
-            <Text size="xs" c="dimmed">
+            <SideNote size="xs">
               {expiryOf(due)} · {t('renew.last-source')}: <bdi>{due.source}</bdi>
-            </Text>
+            </SideNote>
           </List.Item>
         ))}
       </List>

@@ -1,8 +1,9 @@
-import { Alert, Stack, Text } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { Caution } from '../../shared/ui/notes.js';
 
 interface Props {
   readonly country: string;
@@ -20,7 +21,7 @@ export function WaitingNotice({ country, awaited: { checks, dimensions, reports 
     { title: t('need.reports'), names: reports.map((flag) => t(`terms:flag.${flag}`)) },
   ].filter(({ names }) => names.length > 0);
   return (
-    <Alert color="yellow" role="note" title={t('waiting', { country: format.country(country) })}>
+    <Caution title={t('waiting', { country: format.country(country) })}>
       <Stack gap={4}>
         {needs.map(({ title, names }) => (
           <Text key={title} size="sm">
@@ -29,6 +30,6 @@ export function WaitingNotice({ country, awaited: { checks, dimensions, reports 
         ))}
         <Text size="sm">{t('waiting.explained')}</Text>
       </Stack>
-    </Alert>
+    </Caution>
   );
 }

@@ -2,6 +2,7 @@ import { Paper, SimpleGrid, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 
 function Count({ label, value, isGrave = false }: { readonly label: string; readonly value: string; readonly isGrave?: boolean }) {
   return (
@@ -32,9 +33,7 @@ export function ChangeImpact({ impact }: { readonly impact: components['schemas'
           isGrave={suspendedApprovals !== 0}
         />
       </SimpleGrid>
-      <Text size="sm" c="dimmed">
-        {t(note)}
-      </Text>
+      <SideNote>{t(note)}</SideNote>
     </Stack>
   );
 }

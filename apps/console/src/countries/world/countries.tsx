@@ -6,6 +6,7 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded, Loading } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 import { FlagLabels } from './flags.js';
@@ -83,9 +84,7 @@ export function Screen() {
               <WorldMap countries={items} />
             </Suspense>
             <Legend countries={items} />
-            <Text size="sm" c="dimmed">
-              {t('map.explained')}
-            </Text>
+            <SideNote>{t('map.explained')}</SideNote>
             <Group align="flex-end">
               <TextInput label={t('find.country')} value={wanted} onChange={({ currentTarget }) => setWanted(currentTarget.value)} />
               <NativeSelect

@@ -1,8 +1,9 @@
-import { Button, Checkbox, Fieldset, Stack, Text, Title } from '@mantine/core';
+import { Button, Checkbox, Fieldset, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { PartnerForm } from '../offer/partner-form.js';
 import type { Partner } from '../offer/partner-form.js';
 import { CheckboxList } from '../offer/checkbox-list.js';
@@ -33,10 +34,7 @@ function DeclaredOn({ partner: { conflictDeclaredOn, obstacles } }: { readonly p
 export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('directory');
   return (
-    <section aria-labelledby="conflicts">
-      <Title order={2} id="conflicts" mb="xs">
-        {t('conflicts')}
-      </Title>
+    <TitledSection id="conflicts" title={t('conflicts')}>
       <DeclaredOn partner={partner} />
       <PartnerForm partner={partner} label={t('conflicts')} name="conflicts">
         {({ conflicts = [] }, updateDraft) => (
@@ -50,7 +48,7 @@ export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
           />
         )}
       </PartnerForm>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -61,10 +59,7 @@ export default function Declaration({ partner }: { readonly partner: Partner }) 
   const [chosen, choose] = useState<readonly Conflict[]>([]);
   const declare = api.useMutation('post', '/api/partners/{id}/conflict-declaration');
   return (
-    <section aria-labelledby="declaration">
-      <Title order={2} id="declaration" mb="xs">
-        {t('conflicts')}
-      </Title>
+    <TitledSection id="declaration" title={t('conflicts')}>
       <CheckedForm
         aria-labelledby="declaration"
         error={declare.error}
@@ -99,6 +94,6 @@ export default function Declaration({ partner }: { readonly partner: Partner }) 
           {declare.isSuccess && <Text role="status">{t('declare-done')}</Text>}
         </Stack>
       </CheckedForm>
-    </section>
+    </TitledSection>
   );
 }

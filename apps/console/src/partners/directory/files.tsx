@@ -1,4 +1,4 @@
-import { Anchor, Button, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Anchor, Button, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
@@ -7,6 +7,7 @@ import { CheckedForm } from '../../shared/form/checked-form.js';
 import { asksForEncoding, EncodingSelect } from '../../shared/refusals/encoding-select.js';
 import type { Encoding } from '../../shared/refusals/encoding-select.js';
 import { Page } from '../../shared/ui/page.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 /** Imports partners from another directory, and exports this one. */
 export function Screen() {
@@ -49,15 +50,12 @@ export function Screen() {
           </Stack>
         </CheckedForm>
       </Paper>
-      <section aria-labelledby="export">
-        <Title order={2} id="export" mb="xs">
-          {t('export')}
-        </Title>
+      <TitledSection id="export" title={t('export')}>
         <Text mb="xs">{t('export-explained')}</Text>
         <Anchor href="/api/partners/export/package" download>
           {t('export-do')}
         </Anchor>
-      </section>
+      </TitledSection>
     </Page>
   );
 }

@@ -1,10 +1,11 @@
-import { Button, List, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Button, List, Stack, Text, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { problemOf } from '../../shared/api/problem.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { useDraft } from '../../shared/ui/form-state.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 const EMPTY = { one: '', other: '' };
 
@@ -40,10 +41,7 @@ export default function LinkAccounts() {
     clearDraft();
   };
   return (
-    <section aria-labelledby="one-person">
-      <Title order={2} id="one-person" mb="xs">
-        {t('link')}
-      </Title>
+    <TitledSection id="one-person" title={t('link')}>
       <CheckedForm aria-labelledby="one-person" error={link.error} onSubmit={() => void send().catch(() => undefined)}>
         <Stack maw={560}>
           <Text>{t('link.explained')}</Text>
@@ -65,6 +63,6 @@ export default function LinkAccounts() {
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,8 +1,9 @@
-import { Anchor, List, Title } from '@mantine/core';
+import { Anchor, List } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 
 /** Lists the partners that have made no conflict-of-interest declaration for a year. They receive no requests until they do. */
 export default function Undeclared() {
@@ -11,10 +12,7 @@ export default function Undeclared() {
   const { data } = api.useQuery('get', '/api/partners', { params: { query: { undeclared: true, limit: 200 } } });
   if (data === undefined || data.items.length === 0) return null;
   return (
-    <section aria-labelledby="undeclared">
-      <Title order={2} id="undeclared" mb="xs">
-        {t('undeclared')}
-      </Title>
+    <TitledSection id="undeclared" title={t('undeclared')}>
       <List>
         {data.items.map(({ partnerId, name, conflictDeclaredOn }) => (
           <List.Item key={partnerId}>
@@ -25,6 +23,6 @@ export default function Undeclared() {
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }

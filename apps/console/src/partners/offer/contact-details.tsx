@@ -1,6 +1,7 @@
-import { TextInput, Title } from '@mantine/core';
+import { TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { fieldError } from '../../shared/refusals/refusal.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { PartnerForm } from './partner-form.js';
 import type { Partner } from './partner-form.js';
 
@@ -13,10 +14,7 @@ const FIELDS = [
 export function ContactDetails({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   return (
-    <section aria-labelledby="contact-details">
-      <Title order={2} id="contact-details" mb="xs">
-        {t('contact')}
-      </Title>
+    <TitledSection id="contact-details" title={t('contact')}>
       <PartnerForm partner={partner} label={t('contact')} name="contact">
         {(values, update, error) =>
           FIELDS.map(({ name, type }) => (
@@ -32,6 +30,6 @@ export function ContactDetails({ partner }: { readonly partner: Partner }) {
           ))
         }
       </PartnerForm>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,11 +1,13 @@
-import { Button, Checkbox, Group, Stack, Text } from '@mantine/core';
+import { Checkbox, Stack } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFacts } from '../../shared/facts/facts.js';
+import { FormButtons } from '../../shared/form/form-buttons.js';
 import { useDraft } from '../../shared/ui/form-state.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { CheckboxList } from './checkbox-list.js';
 import { comma } from '../../shared/ui/format.js';
 
@@ -27,11 +29,7 @@ export function LimitsSummary({ service: { genders, mixed, excludes } }: { reado
     ...(mixed ? [t('mixed')] : []),
     ...GROUPS.filter((group) => excludes.includes(group)).map((group) => t(`not.${group}`)),
   ];
-  return parts.length === 0 ? null : (
-    <Text size="sm" c="dimmed">
-      {parts.join(' · ')}
-    </Text>
-  );
+  return parts.length === 0 ? null : <SideNote>{parts.join(' · ')}</SideNote>;
 }
 
 interface Props {
@@ -85,14 +83,7 @@ export function Limits({ partnerId, service, what, onDone }: Props) {
             onChange={({ currentTarget: { checked } }) => saveDraft({ ...draft, mixed: checked })}
           />
         )}
-        <Group>
-          <Button type="submit" loading={change.isPending}>
-            {t('save')}
-          </Button>
-          <Button variant="default" onClick={close}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <FormButtons submit={t('save')} cancel={t('cancel')} isPending={change.isPending} onCancel={close} />
       </Stack>
     </CheckedForm>
   );

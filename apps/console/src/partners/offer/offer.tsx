@@ -1,4 +1,4 @@
-import { Button, List, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Button, List, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
 import { SERVICES } from '@safeguard/vocabulary/services';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,6 +10,7 @@ import { comma, useFormat } from '../../shared/ui/format.js';
 import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { Limits, LimitsSummary } from './limits.js';
 import type { Partner } from './partner-form.js';
 import { SeveralServices } from './several-services.js';
@@ -117,10 +118,7 @@ export function Offer({ partner }: { readonly partner: Partner }) {
   const [isWhole, showWhole] = useState(false);
   const offered = api.useQuery('get', '/api/partners/{id}/services', { params: { path: { id: partnerId } } });
   return (
-    <section aria-labelledby="offer">
-      <Title order={2} id="offer" mb="xs">
-        {t('title')}
-      </Title>
+    <TitledSection id="offer" title={t('title')}>
       <Loaded query={offered}>
         {({ items }) => (
           <Stack>
@@ -143,6 +141,6 @@ export function Offer({ partner }: { readonly partner: Partner }) {
           </Stack>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,5 +1,6 @@
-import { Checkbox, Fieldset, Stack, Text, Title } from '@mantine/core';
+import { Checkbox, Fieldset, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { PartnerForm } from './partner-form.js';
 import type { Partner } from './partner-form.js';
 import { CheckboxList } from './checkbox-list.js';
@@ -16,10 +17,7 @@ const SPECIALISATIONS = ['trafficking', 'children', 'health', 'disability', 'pro
 export function Suitability({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   return (
-    <section aria-labelledby="suited">
-      <Title order={2} id="suited" mb="xs">
-        {t('suited')}
-      </Title>
+    <TitledSection id="suited" title={t('suited')}>
       <PartnerForm partner={partner} label={t('suited')} name="suited">
         {(values, update) => (
           <>
@@ -61,6 +59,6 @@ export function Suitability({ partner }: { readonly partner: Partner }) {
           </>
         )}
       </PartnerForm>
-    </section>
+    </TitledSection>
   );
 }

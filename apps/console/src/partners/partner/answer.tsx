@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOnline } from '../../shared/api/connection.js';
 import { Card } from '../../shared/ui/card.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { AmendmentGate } from './amendment-gate.js';
 import { ConfirmationDetails } from './confirmation-details.js';
@@ -56,9 +57,7 @@ export function Answer({ request, givingUp, onDone, reconfirm }: Props) {
   };
   const confirmation = plannedWeeks !== null && (
     <>
-      <Text size="xs" c="dimmed">
-        {t('partner:request.yesMeans')}
-      </Text>
+      <SideNote size="xs">{t('partner:request.yesMeans')}</SideNote>
       {services.some(({ code, unassessed }) => unassessed === true && details.services.includes(code)) && (
         <Text size="sm">{t('partner:request.includes-unassessed')}</Text>
       )}

@@ -1,9 +1,10 @@
-import { Alert, Button, Stack, Text } from '@mantine/core';
+import { Alert, Button, Stack } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { PersonDetails } from '../../cases/oversight/person-details.js';
 import { api } from '../../shared/api/client.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { SideNote } from '../../shared/ui/notes.js';
 
 interface Props {
   readonly assistanceId: string;
@@ -37,9 +38,7 @@ export default function HostContact({ assistanceId }: Props) {
           {t('host.contact-open')}
         </Button>
       )}
-      <Text size="xs" c="dimmed">
-        {t('host.contact-explained')}
-      </Text>
+      <SideNote size="xs">{t('host.contact-explained')}</SideNote>
     </Stack>
   );
 }

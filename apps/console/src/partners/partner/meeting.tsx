@@ -10,6 +10,7 @@ import { EmergencyAccess } from '../../cases/oversight/identity-access.js';
 import { PersonDetails } from '../../cases/oversight/person-details.js';
 import type { PersonIdentity } from '../../cases/oversight/person-details.js';
 import { useTravellerLabel } from '../../cases/travellers/who-travels.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { useZonedTime } from '../../shared/ui/zoned-time.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { InlineUserText } from '../../shared/ui/user-text.js';
@@ -105,9 +106,7 @@ export default function Meeting({ caseRef, request }: { readonly caseRef: string
           {t('meeting.open')}
         </Button>
       )}
-      <Text size="xs" c="dimmed">
-        {t(request.hasLeft === true || request.bookedArrival != null ? 'names.logged' : 'meeting.explained')}
-      </Text>
+      <SideNote size="xs">{t(request.hasLeft === true || request.bookedArrival != null ? 'names.logged' : 'meeting.explained')}</SideNote>
     </Stack>
   );
 }

@@ -3,6 +3,7 @@ import { receiptOf } from '@safeguard/vocabulary/receipts';
 import type { Alarm } from '@safeguard/vocabulary/receipts';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { Confirmation } from '../../shared/ui/notes.js';
 
 interface Props {
   /** Undefined if the report raised no alert. */
@@ -14,12 +15,7 @@ interface Props {
 /** Confirms a report. Only good news is green: a report that raised an alert says who got it, and what happens next. */
 export function Receipt({ alarm, children }: Props) {
   const { t, i18n } = useTranslation(['partner', 'receipts']);
-  if (alarm === undefined)
-    return (
-      <Alert color="green" role="status">
-        {t('arrival.recorded')}
-      </Alert>
-    );
+  if (alarm === undefined) return <Confirmation>{t('arrival.recorded')}</Confirmation>;
   const { title, lines } = receiptOf(alarm, (key) => t(`receipts:${key}` as 'receipts:receipt.danger'), i18n.language);
   return (
     <Alert color="orange" role="status" title={title}>

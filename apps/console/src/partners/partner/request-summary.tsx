@@ -1,5 +1,4 @@
 import { languageNamesIn } from '@safeguard/vocabulary/spoken-languages';
-import { List, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { requestedTerm } from '@safeguard/vocabulary/services';
 import type { ServiceCode } from '@safeguard/vocabulary/services';
@@ -7,8 +6,10 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Card } from '../../shared/ui/card.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { Phone } from '../../shared/ui/phone.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { InlineUserText } from '../../shared/ui/user-text.js';
 import { useFundingTerms } from './funding.js';
 import { RequestStatus } from './request-status.js';
@@ -33,13 +34,7 @@ function Line({ name, isWide = false, children }: { readonly name: string; reado
 export function Services({ request: { host }, codes }: Props & { readonly codes: readonly ServiceCode[] }) {
   const { t } = useTranslation(['terms', 'partner']);
   if (host?.emergency === true) return t('partner:emergency-bed');
-  return (
-    <List size="sm">
-      {codes.map((code) => (
-        <List.Item key={code}>{t(requestedTerm(code, host === undefined))}</List.Item>
-      ))}
-    </List>
-  );
+  return <TextList size="sm" items={codes.map((code) => t(requestedTerm(code, host === undefined)))} />;
 }
 
 function ServicesLine({ name, request, codes }: Props & { readonly name: string; readonly codes: readonly ServiceCode[] }) {
@@ -109,9 +104,9 @@ export function RequestSummary({ request, children }: Props & { readonly childre
       {notes.length > 0 && (
         <div>
           {notes.map((note) => (
-            <Text key={note} size="xs" c="dimmed">
+            <SideNote key={note} size="xs">
               <InlineUserText text={note} />
-            </Text>
+            </SideNote>
           ))}
         </div>
       )}

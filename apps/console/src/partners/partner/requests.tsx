@@ -1,4 +1,4 @@
-import { Alert, Group, SegmentedControl, Title } from '@mantine/core';
+import { Alert, Group, SegmentedControl } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -10,6 +10,7 @@ import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { TitledSection } from '../../shared/ui/titled-section.js';
 import { WorkList, WorkRow } from '../../shared/ui/work-list.js';
 import { Disclosure } from '../../shared/ui/disclosure.js';
 import { EnquiryRow, useEnquiries } from './enquiry-row.js';
@@ -56,10 +57,7 @@ function Arriving() {
   const loadError = failed !== undefined && <ProblemNotice error={failed.error} retry={() => void failed.refetch()} />;
   if (expected.length === 0) return loadError;
   return (
-    <section aria-labelledby="arriving">
-      <Title order={2} id="arriving" mb="xs">
-        {t('arriving', { count: expected.length })}
-      </Title>
+    <TitledSection id="arriving" title={t('arriving', { count: expected.length })}>
       <WorkList>
         {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, bookedArrival, request }) => (
           <WorkRow
@@ -76,7 +74,7 @@ function Arriving() {
         ))}
       </WorkList>
       {loadError}
-    </section>
+    </TitledSection>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Alert, List, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { allocateClaim } from '@safeguard/vocabulary/claim-allocation';
 import { useTranslation } from 'react-i18next';
 import { ClaimEntry } from '../../cases/plans/claim-entry.js';
@@ -8,6 +8,8 @@ import type { CasePlans, Plan, PlanProps } from '../../cases/plans/plan.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
 import { useMoney } from '../../shared/form/money.js';
+import { Caution } from '../../shared/ui/notes.js';
+import { TextList } from '../../shared/ui/text-list.js';
 
 interface PreviewProps {
   readonly plan: Plan;
@@ -42,20 +44,16 @@ function ClaimPreview(props: PreviewProps) {
   return (
     <>
       <Text fw={600}>{t('claimable', { amount: money(total, currency) })}</Text>
-      <List size="sm">
-        {items.map(({ paymentId, amount }) => (
-          <List.Item key={paymentId}>{nameOf(paymentId, amount)}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={items.map(({ paymentId, amount }) => nameOf(paymentId, amount))} />
       {(overspent.length > 0 || cut > 0) && (
-        <Alert color="yellow" role="note" title={t('claim.check')}>
+        <Caution title={t('claim.check')}>
           {overspent.map(({ lineId, service, spent, amount }) => (
             <Text key={lineId} size="sm">
               {t('overspent')}: {t(`terms:${service}`)} · {t('spent', { spent: money(spent, currency), amount: money(amount, currency) })}
             </Text>
           ))}
           {cut > 0 && <Text size="sm">{t('claim.cut', { amount: money(cut, currency) })}</Text>}
-        </Alert>
+        </Caution>
       )}
     </>
   );

@@ -9,6 +9,7 @@ import type { BudgetLine, CasePlans, Payment, PlanProps } from '../../cases/plan
 import { addReceipt } from '../../shared/api/send-file.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import type { Field, FormValues } from '../../shared/form/fields.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Retraction } from './retraction.js';
 
@@ -103,11 +104,7 @@ function PaymentEntry({ of, plan, payment, upload }: PlanProps & { readonly paym
   return (
     <Stack role="group" aria-label={name} gap={4} ps="sm" style={{ borderInlineStart: '3px solid var(--mantine-color-default-border)' }}>
       <PaymentSummary caseRef={of.caseRef} payment={payment} mayReadReceipt={!of.isTextClosed} />
-      {notClaimable !== null && notClaimable !== 'donor-funded' && (
-        <Text size="sm" c="dimmed">
-          {t(`unclaimable.${notClaimable}`)}
-        </Text>
-      )}
+      {notClaimable !== null && notClaimable !== 'donor-funded' && <SideNote>{t(`unclaimable.${notClaimable}`)}</SideNote>}
       <Group gap="xs">
         {mayUpload && (
           <Opener label={t(receipt === null ? 'receipt.add' : 'receipt.replace')}>

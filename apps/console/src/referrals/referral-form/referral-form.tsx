@@ -12,6 +12,7 @@ import { askedOf, bodyOf, localTimeOf, toFormValues } from '../../shared/form/fi
 import type { Field, FormValues } from '../../shared/form/fields.js';
 import { StartAgain } from '../../shared/form/start-again.js';
 import { useEdits } from '../../shared/form/use-edits.js';
+import { Caution } from '../../shared/ui/notes.js';
 import type { Mechanism } from '../referral-mechanism/mechanisms.js';
 import { usePrintLanguages } from '../referral-printouts/languages.js';
 import { useBedFields } from './bed-fields.js';
@@ -137,11 +138,7 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
           )}
         </Part>
         <Part title={t('part.rights')}>
-          {lacksSheet && (
-            <Alert color="yellow" role="note">
-              {t('rights.missing')}
-            </Alert>
-          )}
+          {lacksSheet && <Caution>{t('rights.missing')}</Caution>}
           <Anchor href={`/rights-sheet?language=${sheetLanguage}`} target="_blank" w="fit-content" underline="always">
             {t('rights.open')}
           </Anchor>

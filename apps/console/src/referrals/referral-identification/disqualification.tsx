@@ -1,5 +1,6 @@
-import { Alert, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Caution } from '../../shared/ui/notes.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../../shared/ui/card.js';
 import { RecordEntry } from '../referral/record-entry.js';
@@ -10,11 +11,7 @@ import type { SectionProps } from '../referral/referral.js';
 export function DisqualificationNotice({ referral }: SectionProps) {
   const { t } = useTranslation('referral');
   if (recordsOf(referral, 'disqualification').length === 0) return null;
-  return (
-    <Alert color="yellow" role="note" title={t('kind.disqualification')}>
-      {t('disqualification.hint')}
-    </Alert>
-  );
+  return <Caution title={t('kind.disqualification')}>{t('disqualification.hint')}</Caution>;
 }
 
 export function Disqualification({ referral }: SectionProps) {

@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { isolated } from '../../shared/ui/format.js';
 import { QueryErrors } from '../../shared/ui/loading.js';
+import { Caution } from '../../shared/ui/notes.js';
 import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { dataOf, recordsOf } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
@@ -24,11 +25,11 @@ export function ReturnNotices({ referral }: SectionProps) {
     <>
       <QueryErrors queries={[matches]} />
       {items.some(({ holdsReturn }) => holdsReturn) && (
-        <Alert color="yellow" role="note" title={t('held')}>
+        <Caution title={t('held')}>
           <Anchor component={Link} href={href} underline="always">
             {t('held.open')}
           </Anchor>
-        </Alert>
+        </Caution>
       )}
       {items.map(
         ({ matchId, caseNumber, travel, authority }) =>

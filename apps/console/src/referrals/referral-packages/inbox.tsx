@@ -1,4 +1,4 @@
-import { Alert, Button, Code, Stack, Text, TextInput } from '@mantine/core';
+import { Button, Code, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
@@ -6,6 +6,7 @@ import type { components } from '../../shared/api/schema.js';
 import { RAW_BODY } from '../../shared/api/send-file.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { Card } from '../../shared/ui/card.js';
 import { ReceivedPackage } from './received-package.js';
@@ -47,9 +48,9 @@ function ImportFile() {
             onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)}
           />
           {read.isSuccess && (
-            <Alert color="green" role="status">
+            <Confirmation>
               {read.data.isNew ? t('imported', { message: t(`message.${read.data.message}`) }) : t('imported.before')}
-            </Alert>
+            </Confirmation>
           )}
           <Button type="submit" size="xs" w="fit-content" loading={read.isPending}>
             {t('import')}

@@ -1,10 +1,11 @@
-import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
+import { Button, Group, Stack, Text, Title } from '@mantine/core';
 import { PERSON_LANGUAGE_NAMES } from '@safeguard/vocabulary/languages';
 import type { PersonLanguage } from '@safeguard/vocabulary/languages';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAccountName } from '../../shared/ui/account-names.js';
 import { api, BY_CURSOR, client } from '../../shared/api/client.js';
+import { Confirmation } from '../../shared/ui/notes.js';
 import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
@@ -102,12 +103,7 @@ function ReferralActions({ referral }: { readonly referral: ListedReferral }) {
   const { reasons } = useCommonFields();
   const [isErased, setErased] = useState(false);
   const { referralId, number, state } = referral;
-  if (isErased)
-    return (
-      <Alert color="green" role="status">
-        {t('erased')}
-      </Alert>
-    );
+  if (isErased) return <Confirmation>{t('erased')}</Confirmation>;
   return (
     <>
       <Title order={2}>{t('referral:title', { number: isolated(number) })}</Title>

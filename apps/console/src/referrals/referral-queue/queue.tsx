@@ -1,4 +1,4 @@
-import { Alert, Anchor, Group, NativeSelect, Text } from '@mantine/core';
+import { Anchor, Group, NativeSelect } from '@mantine/core';
 import { REFERRAL_STATES } from '@safeguard/vocabulary/referral';
 import type { ReferralState } from '@safeguard/vocabulary/referral';
 import { useTranslation } from 'react-i18next';
@@ -8,6 +8,7 @@ import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { useMe } from '../../shared/app/person.js';
 import { QueryErrors, Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
+import { Caution, SideNote } from '../../shared/ui/notes.js';
 import { Page } from '../../shared/ui/page.js';
 import { useRemembered } from '../../shared/ui/remembered.js';
 import { WorkList } from '../../shared/ui/work-list.js';
@@ -23,7 +24,7 @@ function HeldReturns() {
   const held = api.useQuery('get', '/api/referral-matches', { params: { query: { holding: true, limit: MAX_HELD_SHOWN } } });
   if (held.data === undefined || held.data.items.length === 0) return <QueryErrors queries={[held]} />;
   return (
-    <Alert color="yellow" role="note" title={t('held')}>
+    <Caution title={t('held')}>
       <Group gap="0.25rem 1.5rem">
         {held.data.items.map(({ matchId, referralId, referralNumber, caseNumber }) => (
           <Anchor key={matchId} component={Link} href={`/referrals/${referralId}/returns`} c="inherit" size="sm" py={2} underline="always">
@@ -31,7 +32,7 @@ function HeldReturns() {
           </Anchor>
         ))}
       </Group>
-    </Alert>
+    </Caution>
   );
 }
 
@@ -99,12 +100,12 @@ export function Screen() {
       )}
       <ReferenceLinks />
       {maySearch && (
-        <Text size="sm" c="dimmed">
+        <SideNote>
           {t('account')}{' '}
           <code dir="ltr" style={{ userSelect: 'all', overflowWrap: 'anywhere' }}>
             {userId}
           </code>
-        </Text>
+        </SideNote>
       )}
     </Page>
   );

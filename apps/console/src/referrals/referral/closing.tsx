@@ -1,7 +1,8 @@
-import { List, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { TextList } from '../../shared/ui/text-list.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../../shared/ui/card.js';
 import { useCommonFields } from './record-fields.js';
@@ -26,11 +27,7 @@ export function Closing({ referral }: SectionProps) {
   return (
     <Card title={t('kind.closing')}>
       <Text size="sm">{t(closingBlocks.length === 0 ? 'close.hint' : 'close.blocked')}</Text>
-      <List size="sm">
-        {closingBlocks.map((block) => (
-          <List.Item key={block}>{t(`block.${BLOCKS.find((each) => each === block) ?? 'other'}`)}</List.Item>
-        ))}
-      </List>
+      <TextList size="sm" items={closingBlocks.map((block) => t(`block.${BLOCKS.find((each) => each === block) ?? 'other'}`))} />
       <Actions
         referralId={referralId}
         actions={[closingBlocks.length === 0 && { route: 'closing', title: t('close'), fields: [reasons], needsProof: true }]}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { SideNote } from '../../shared/ui/notes.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Actions } from '../record-form/actions.js';
 import type { Action } from '../record-form/actions.js';
@@ -73,9 +74,7 @@ function Details({ referral, person }: SectionProps & { readonly person: Person 
           <dl className="case-summary">
             <ScreeningAnswers screening={sections.screening} data={data} />
           </dl>
-          <Text size="sm" c="dimmed">
-            {t('referral-form:screening.hint')}
-          </Text>
+          <SideNote>{t('referral-form:screening.hint')}</SideNote>
           <Actions
             referralId={referral.referralId}
             actions={[

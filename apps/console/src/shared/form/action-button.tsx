@@ -3,8 +3,9 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useMe } from '../app/person.js';
 import { useDraft } from '../ui/form-state.js';
+import { Confirmation } from '../ui/notes.js';
 import type { Action, FormProps, Method, Offer, PathWith } from './action.js';
-import { Confirmation, DescribedForm } from './api-form.js';
+import { DescribedForm } from './api-form.js';
 
 /** Returns a filter for the actions that the user has the right to take. */
 export function useIsOffered(): (action: Pick<Offer, 'right'>) => boolean {

@@ -1,9 +1,9 @@
-import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
+import { Button, Group, Stack, Text, Title } from '@mantine/core';
 import { useEffect, useId, useRef } from 'react';
-import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { problemOf } from '../api/problem.js';
+import { Confirmation } from '../ui/notes.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
 import type { AnyForm, FormProps, Method, PathWith } from './action.js';
 import { apiFields } from './api-fields.js';
@@ -12,14 +12,6 @@ import { changedProperties } from './edits.js';
 import { FieldInputs } from './field-inputs.js';
 import { bodyOf, initialOf, withAnswers } from './fields.js';
 import { useEdits } from './use-edits.js';
-
-export function Confirmation({ children }: { readonly children: ReactNode }) {
-  return (
-    <Alert color="green" role="status">
-      {children}
-    </Alert>
-  );
-}
 
 function Form({ name, ...props }: AnyForm & { readonly name: string }) {
   const {

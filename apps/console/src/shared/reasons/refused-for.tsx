@@ -1,7 +1,7 @@
-import { List } from '@mantine/core';
 import { Suspense } from 'react';
 import { problemOf } from '../api/problem.js';
 import type { components } from '../api/schema.js';
+import { TextList } from '../ui/text-list.js';
 import { useCauses, useReasons } from './reasons.js';
 
 type Refused = Pick<components['schemas']['DepartureProspectView'], 'obstacles'>;
@@ -10,13 +10,7 @@ function BlockingConditions({ obstacles }: Refused) {
   const reasonOf = useReasons();
   const causeOf = useCauses();
   const lines = new Set(obstacles.map(({ code, guard }) => (code.startsWith('SG-') ? causeOf(code) : reasonOf(code, guard))));
-  return (
-    <List size="sm">
-      {[...lines].map((line) => (
-        <List.Item key={line}>{line}</List.Item>
-      ))}
-    </List>
-  );
+  return <TextList size="sm" items={[...lines]} />;
 }
 
 /**

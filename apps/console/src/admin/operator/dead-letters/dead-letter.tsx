@@ -8,7 +8,9 @@ import { NotFound } from '../../../shared/app/not-found.js';
 import { useMessageNames } from '../../../shared/messages/message-names.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { Page } from '../../../shared/ui/page.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { isService } from '../services.js';
 import type { Service } from '../services.js';
 import { Cause } from './cause.js';
@@ -27,19 +29,16 @@ function DeadLetter({ service, deadLetterId }: { readonly service: Service; read
         {({ type, attempts, queue, diedAt, headers, payload, settledAs, discardable, acts, ...letter }) => (
           <Stack>
             <Cause letter={letter} lines={20} />
-            <Text size="sm" c="dimmed">
+            <SideNote>
               <span lang="en">{type}</span> · {queueName(queue)} (<span lang="en">{queue}</span>) ·{' '}
               {t('dead.attempts', { count: attempts, when: format.time(diedAt) })}
-            </Text>
-            <section aria-labelledby="content">
-              <Title order={2} id="content" mb="xs">
-                {t('dead.content')}
-              </Title>
+            </SideNote>
+            <TitledSection id="content" title={t('dead.content')}>
               <Text size="sm">{t('dead.content-explained')}</Text>
               <Code block tabIndex={0}>
                 {JSON.stringify({ headers, payload }, null, 2)}
               </Code>
-            </section>
+            </TitledSection>
             <List size="sm">
               {acts.map(({ act, actedBy, actedAt, why }) => (
                 <List.Item key={`${actedAt} ${act}`}>

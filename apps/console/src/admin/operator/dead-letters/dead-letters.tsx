@@ -7,6 +7,7 @@ import { useMessageNames } from '../../../shared/messages/message-names.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { LongList } from '../../../shared/ui/long-list.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { Page } from '../../../shared/ui/page.js';
 import { useServiceName } from '../../../shared/ui/service-name.js';
 import { ActionButton } from '../../../shared/form/action-button.js';
@@ -54,9 +55,9 @@ function DeadLetters({ service }: { readonly service: Service }) {
                       {messageName(type)}
                     </Anchor>
                     <Cause letter={letter} lines={2} />
-                    <Text size="sm" c="dimmed">
+                    <SideNote>
                       <span lang="en">{type}</span> · {t('dead.attempts', { count: attempts, when: format.time(diedAt) })}
-                    </Text>
+                    </SideNote>
                   </Stack>
                 </Paper>
               )}

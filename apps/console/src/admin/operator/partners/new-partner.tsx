@@ -1,9 +1,10 @@
-import { Button, Group, Paper, Stack, TextInput } from '@mantine/core';
+import { Paper, Stack, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import { api } from '../../../shared/api/client.js';
 import { useMe } from '../../../shared/app/person.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
+import { FormButtons } from '../../../shared/form/form-buttons.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { useDraft } from '../../../shared/ui/form-state.js';
 import { LanguageSelect } from '../../../shared/ui/language-select.js';
@@ -59,14 +60,7 @@ export function NewPartner({ onCancel }: { readonly onCancel: () => void }) {
             error={fieldError(create.error, '#/languages')}
             onChange={(languages) => saveDraft({ ...draft, languages })}
           />
-          <Group>
-            <Button type="submit" loading={create.isPending}>
-              {t('partner.add')}
-            </Button>
-            <Button variant="default" onClick={onCancel}>
-              {t('cancel')}
-            </Button>
-          </Group>
+          <FormButtons submit={t('partner.add')} cancel={t('cancel')} isPending={create.isPending} onCancel={onCancel} />
         </Stack>
       </CheckedForm>
     </Paper>

@@ -1,4 +1,4 @@
-import { Alert, Anchor, Button, Group, List, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Anchor, Button, Group, NativeSelect, Stack, Text, TextInput, Title } from '@mantine/core';
 import { isOutsideEea, TRANSFER_GROUNDS } from '@safeguard/vocabulary/transfers';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
@@ -18,6 +18,7 @@ import { Loaded } from '../../../shared/ui/loading.js';
 import { useOrganisationName } from '../../../shared/ui/organisations.js';
 import { Page } from '../../../shared/ui/page.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
+import { TextList } from '../../../shared/ui/text-list.js';
 import { statusOf } from './partner-status.js';
 import { Places } from './places.js';
 import { ProposedChange } from './proposed-change.js';
@@ -59,11 +60,12 @@ function BlockingConditions({ partner }: { readonly partner: Partner }) {
   if (obstacles.length === 0) return <Alert color="green">{t('partner.may-be-asked')}</Alert>;
   return (
     <Alert color="yellow" title={t('partner.not-asked')}>
-      <List size="sm">
-        {OBSTACLES.filter((known) => obstacles.includes(known)).map((code) => (
-          <List.Item key={code}>{code === 'not-vetted' && partner.vettedOnce ? once : t(`obstacle.${code}`)}</List.Item>
-        ))}
-      </List>
+      <TextList
+        size="sm"
+        items={OBSTACLES.filter((known) => obstacles.includes(known)).map((code) =>
+          code === 'not-vetted' && partner.vettedOnce ? once : t(`obstacle.${code}`),
+        )}
+      />
     </Alert>
   );
 }

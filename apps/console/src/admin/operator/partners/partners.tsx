@@ -1,4 +1,4 @@
-import { Anchor, Button, Group, List, NativeSelect, Paper, Stack, Text, Title } from '@mantine/core';
+import { Anchor, Button, Group, List, NativeSelect, Paper, Stack, Text } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
@@ -8,9 +8,11 @@ import { useMe } from '../../../shared/app/person.js';
 import { comma, useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { LongList } from '../../../shared/ui/long-list.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { Page } from '../../../shared/ui/page.js';
 import { StatusBadge } from '../../../shared/ui/status-badge.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { NewPartner } from './new-partner.js';
 import { statusOf } from './partner-status.js';
 
@@ -28,10 +30,7 @@ function UnservedPlaces() {
   const { data } = api.useQuery('get', '/api/partners/wanted');
   if (data === undefined || data.items.length === 0) return null;
   return (
-    <section aria-labelledby="wanted">
-      <Title order={2} id="wanted" mb="xs">
-        {t('wanted')}
-      </Title>
+    <TitledSection id="wanted" title={t('wanted')}>
       <List>
         {data.items.map(({ country, region, services, waiting, earliest }) => (
           <List.Item key={`${country} ${region ?? ''}`}>
@@ -43,7 +42,7 @@ function UnservedPlaces() {
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -59,9 +58,7 @@ function Row({ partner }: { readonly partner: Partner }) {
           <Anchor component={Link} href={`/partners/${partnerId}`} fw={600}>
             {name}
           </Anchor>
-          <Text size="sm" c="dimmed">
-            {[...new Set(places.map(({ country }) => format.country(country)))].join(comma())}
-          </Text>
+          <SideNote>{[...new Set(places.map(({ country }) => format.country(country)))].join(comma())}</SideNote>
           <Text size="sm">
             {open > 0 && t('partner.open-points', { count: open })}
             {open === 0 && standsUntil !== null && t('partner.until', { when: format.day(standsUntil) })}

@@ -1,12 +1,15 @@
-import { Button, Group, List, Stack, Text, Title } from '@mantine/core';
+import { Button, List, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
+import { FormButtons } from '../../../shared/form/form-buttons.js';
 import { comma, useFormat } from '../../../shared/ui/format.js';
 import { useDraft } from '../../../shared/ui/form-state.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { NO_PLACE, PlaceFields } from './place-fields.js';
 import type { Place } from './place-fields.js';
 
@@ -48,14 +51,7 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
       <Stack maw={480}>
         <PlaceFields place={place} say={(draft) => saveDraft({ place: draft, over })} error={change.error} />
         {change.error !== null && baseVersion !== version && <Text>{t('directory:place-outdated')}</Text>}
-        <Group>
-          <Button type="submit" loading={change.isPending}>
-            {action}
-          </Button>
-          <Button variant="default" onClick={close}>
-            {t('cancel')}
-          </Button>
-        </Group>
+        <FormButtons submit={action} cancel={t('cancel')} isPending={change.isPending} onCancel={close} />
       </Stack>
     </CheckedForm>
   );
@@ -85,9 +81,9 @@ function PlaceItem({ partner, place }: { readonly partner: Partner; readonly pla
           {t('directory:place-change')}
         </Button>
       )}
-      <Text size="sm" c="dimmed">
+      <SideNote>
         {premises.length === 0 ? t('directory:premises-none') : `${t('directory:premises')}: ${premises.map(regionName).join(comma())}`}
-      </Text>
+      </SideNote>
     </List.Item>
   );
 }
@@ -97,10 +93,7 @@ export function Places({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('operator');
   const [isAdding, setAdding] = useState(false);
   return (
-    <section aria-labelledby="places">
-      <Title order={2} id="places" mb="xs">
-        {t('partner.places')}
-      </Title>
+    <TitledSection id="places" title={t('partner.places')}>
       <Stack>
         <List spacing="xs">
           {partner.places.map((place) => (
@@ -115,6 +108,6 @@ export function Places({ partner }: { readonly partner: Partner }) {
           </Button>
         )}
       </Stack>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,10 +1,11 @@
-import { Alert, Button, Group, List, Stack, Text } from '@mantine/core';
+import { Alert, Button, Group, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { comma, useFormat } from '../../../shared/ui/format.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
+import { TextList } from '../../../shared/ui/text-list.js';
 
 type Partner = components['schemas']['PartnerViewDto'];
 type PartnerProposal = components['schemas']['ProposedChangeDto'];
@@ -53,11 +54,7 @@ export function ProposedChange({ partner, wish: proposal }: { readonly partner: 
   return (
     <Alert color="yellow" title={t('proposed')}>
       <Stack gap="xs">
-        <List size="sm">
-          {lines.map((line) => (
-            <List.Item key={line}>{line}</List.Item>
-          ))}
-        </List>
+        <TextList size="sm" items={lines} />
         <Text size="sm">{t(partner.firstWordIsYours ? 'proposed.yours' : 'proposed.check')}</Text>
         {change.error !== null && <ProblemNotice error={change.error} isWrite />}
         <Group>

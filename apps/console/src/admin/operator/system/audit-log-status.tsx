@@ -1,10 +1,11 @@
-import { List, Text, Title } from '@mantine/core';
+import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import { LOGS } from '../../../compliance/record/logs.js';
 import type { LogName } from '../../../compliance/record/logs.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { useServiceName } from '../../../shared/ui/service-name.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 
 function Log({ service }: { readonly service: LogName }) {
   const { t } = useTranslation('operator');
@@ -24,16 +25,13 @@ function Log({ service }: { readonly service: LogName }) {
 export function AuditLogStatus() {
   const { t } = useTranslation('operator');
   return (
-    <section aria-labelledby="record">
-      <Title order={2} id="record" mb="xs">
-        {t('record')}
-      </Title>
+    <TitledSection id="record" title={t('record')}>
       <Text mb="xs">{t('record.explained')}</Text>
       <List size="sm">
         {LOGS.map((service) => (
           <Log key={service} service={service} />
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,8 +1,9 @@
-import { List, Table, Text, Title } from '@mantine/core';
+import { List, Table, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
 
 /** Shows alert delivery counts, without addresses or contents. */
@@ -11,10 +12,7 @@ export function Deliveries() {
   const format = useFormat();
   const found = api.useQuery('get', '/api/deliveries');
   return (
-    <section aria-labelledby="deliveries">
-      <Title order={2} id="deliveries" mb="xs">
-        {t('deliveries')}
-      </Title>
+    <TitledSection id="deliveries" title={t('deliveries')}>
       <Loaded query={found}>
         {({ channels, failing }) => (
           <>
@@ -53,6 +51,6 @@ export function Deliveries() {
           </>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }

@@ -1,8 +1,9 @@
-import { List, Text, Title } from '@mantine/core';
+import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 
 /** The services that accept file uploads and process them in the background. */
 const SERVICES_WITH_JOBS = ['intake', 'country-risk'] as const;
@@ -40,13 +41,10 @@ function JobsOf({ service }: { readonly service: (typeof SERVICES_WITH_JOBS)[num
 export function Jobs() {
   const { t } = useTranslation('operator');
   return (
-    <section aria-labelledby="jobs">
-      <Title order={2} id="jobs" mb="xs">
-        {t('jobs')}
-      </Title>
+    <TitledSection id="jobs" title={t('jobs')}>
       {SERVICES_WITH_JOBS.map((service) => (
         <JobsOf key={service} service={service} />
       ))}
-    </section>
+    </TitledSection>
   );
 }

@@ -1,10 +1,11 @@
-import { Group, Paper, SimpleGrid, Text, Title } from '@mantine/core';
+import { Group, Paper, SimpleGrid, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
 import { ServiceName } from '../../../shared/ui/service-name.js';
 import { StatusBadge } from '../../../shared/ui/status-badge.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { Deliveries } from './deliveries.js';
 import { Jobs } from './jobs.js';
 import { POLL_INTERVAL_MS, Queues } from './queues.js';
@@ -18,10 +19,7 @@ function Health() {
   const { t, i18n } = useTranslation('operator');
   const health = api.useQuery('get', '/api/health', {}, { refetchInterval: POLL_INTERVAL_MS });
   return (
-    <section aria-labelledby="health">
-      <Title order={2} id="health" mb="xs">
-        {t('health')}
-      </Title>
+    <TitledSection id="health" title={t('health')}>
       <Loaded query={health}>
         {(services) => (
           <SimpleGrid component="ul" cols={{ base: 1, md: 2 }} spacing="xs" p={0} m={0} style={{ listStyle: 'none' }}>
@@ -43,7 +41,7 @@ function Health() {
           </SimpleGrid>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 

@@ -11,6 +11,7 @@ import { StartAgain } from '../../../shared/form/start-again.js';
 import { useEdits } from '../../../shared/form/use-edits.js';
 import { LanguageSelect } from '../../../shared/ui/language-select.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { SearchedSelect } from '../../../shared/ui/searched-select.js';
 import { EarliestDaysOfNewReturn } from '../../journey/earliest-days.js';
 import { Companions } from './companions.js';
@@ -123,9 +124,7 @@ export function ReturnForm({ name, initial, error, isSending, register, keep }: 
   return (
     <CheckedForm error={error} onSubmit={() => send(register)}>
       <Stack maw={880}>
-        <Text size="sm" c="dimmed">
-          {t('register.explained')}
-        </Text>
+        <SideNote>{t('register.explained')}</SideNote>
         <StartAgain name={name} />
         <Card title={t('register.person')}>
           <SimpleGrid cols={{ base: 1, sm: 3 }}>

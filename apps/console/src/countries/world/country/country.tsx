@@ -1,4 +1,4 @@
-import { Alert, Anchor, Group, Text, TextInput } from '@mantine/core';
+import { Anchor, Group, Text, TextInput } from '@mantine/core';
 import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -8,6 +8,7 @@ import type { components } from '../../../shared/api/schema.js';
 import { useMe } from '../../../shared/app/person.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
+import { Caution, SideNote } from '../../../shared/ui/notes.js';
 import { Page } from '../../../shared/ui/page.js';
 import { CountryEvents } from '../../analyst/events.js';
 import { FigureEntry } from '../../analyst/figure-entry.js';
@@ -30,14 +31,14 @@ type Profile = components['schemas']['CountryView'];
 function RegionalFileHint({ source, mayImport }: { readonly source: string; readonly mayImport: boolean }) {
   const { t } = useTranslation(['world', 'information']);
   return (
-    <Alert color="yellow" role="note">
+    <Caution>
       {t('information:regional-file')}{' '}
       {mayImport && (
         <Anchor component={Link} href={`/indicator-imports?source=${source}`} inherit underline="always">
           {t('information:regional-file.import')}
         </Anchor>
       )}
-    </Alert>
+    </Caution>
   );
 }
 
@@ -70,10 +71,10 @@ function Country({
     <>
       <Group gap="sm" style={{ rowGap: 4 }}>
         <LevelBadge level={level} />
-        <Text size="sm" c="dimmed">
+        <SideNote>
           {t('read-on', { when: format.day(profile.asOf) })}
           {changesOn !== null && ` · ${t('changes-on', { when: format.day(changesOn) })}`}
-        </Text>
+        </SideNote>
         <ActiveWarnings profile={profile} />
       </Group>
       <Section id="dimensions" title={t('dimensions')}>

@@ -2,6 +2,7 @@ import { Anchor, Table, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../../shared/api/schema.js';
 import { useFormat } from '../../../shared/ui/format.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
 import { useFigureWording } from '../figure-wording.js';
@@ -55,19 +56,11 @@ export function Indicators({ label, indicators }: { readonly label: string; read
           <Table.Th scope="row">
             {nameOf(one.indicator, one.title)}
             {one.region !== null && ` (${regionName(one.region)})`}
-            {one.isAdded === true && (
-              <Text size="xs" c="dimmed">
-                {t('added')}
-              </Text>
-            )}
+            {one.isAdded === true && <SideNote size="xs">{t('added')}</SideNote>}
           </Table.Th>
           <Table.Td lang={wording.value(one) === one.value ? 'en' : undefined}>
             {wording.value(one)}
-            {one.isAdded === true && (
-              <Text size="xs" c="dimmed">
-                {one.unit}
-              </Text>
-            )}
+            {one.isAdded === true && <SideNote size="xs">{one.unit}</SideNote>}
           </Table.Td>
           <Table.Td>
             {one.level === null ? t(one.fresh ? 'shown-only' : 'stale') : levelOf(one.fresh, t(`terms:level.${one.level}`))}
@@ -75,11 +68,7 @@ export function Indicators({ label, indicators }: { readonly label: string; read
           <Table.Td>{wording.period(one.referencePeriod)}</Table.Td>
           <Table.Td>
             {format.age(one.ageDays)}
-            {one.fresh && (
-              <Text size="xs" c="dimmed">
-                {t('until', { when: format.day(one.staleOn) })}
-              </Text>
-            )}
+            {one.fresh && <SideNote size="xs">{t('until', { when: format.day(one.staleOn) })}</SideNote>}
             {one.extension !== undefined && (
               <Text size="xs" fw={600}>
                 {t('extended', { span: format.span(one.extension.months, 'month') })}

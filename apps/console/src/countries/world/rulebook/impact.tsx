@@ -1,4 +1,4 @@
-import { Button, Group, NativeSelect, Stack, Table, Text, Textarea, Title } from '@mantine/core';
+import { Button, Group, NativeSelect, Stack, Table, Text, Textarea } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../../shared/api/client.js';
@@ -7,6 +7,7 @@ import { fieldError } from '../../../shared/refusals/refusal.js';
 import { arrow, useFormat } from '../../../shared/ui/format.js';
 import { useDraft } from '../../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
 import { ChangeImpact } from '../change-impact.js';
@@ -85,10 +86,7 @@ export function Impact({ code, safeguard, factor }: Props) {
     }
   };
   return (
-    <section aria-labelledby="impact">
-      <Title order={2} id="impact" mb="xs">
-        {t('impact')}
-      </Title>
+    <TitledSection id="impact" title={t('impact')}>
       <Text mb="sm">{t('impact.explained')}</Text>
       <Stack>
         {(Object.entries(written) as [Part, string | undefined][]).map(
@@ -136,7 +134,7 @@ export function Impact({ code, safeguard, factor }: Props) {
         </Group>
         {sum !== undefined && <ImpactResult sum={sum} />}
       </Stack>
-    </section>
+    </TitledSection>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Code, List, Text, Title } from '@mantine/core';
+import { Code, List, Text } from '@mantine/core';
 import { EVIDENCE_ISSUERS } from '@safeguard/vocabulary/evidence';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -11,6 +11,7 @@ import { Page } from '../../../shared/ui/page.js';
 import { useFacts } from '../../../shared/facts/facts.js';
 import { useRules } from '../../../shared/rules/rules.js';
 import { useSourceNotes } from '../../../shared/rules/source-notes.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 import { comma } from '../../../shared/ui/format.js';
 
@@ -24,10 +25,7 @@ function Sources({ sources }: { readonly sources: Safeguard['sources'] }) {
   const { t } = useTranslation('world');
   const notesOn = useSourceNotes();
   return (
-    <section aria-labelledby="sources">
-      <Title order={2} id="sources" mb="xs">
-        {t('sources')}
-      </Title>
+    <TitledSection id="sources" title={t('sources')}>
       <List>
         {sources.map((source) => (
           <List.Item key={`${source.instrument} ${source.article ?? ''}`}>
@@ -39,7 +37,7 @@ function Sources({ sources }: { readonly sources: Safeguard['sources'] }) {
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -51,10 +49,7 @@ function RuleInputs({ reads }: { readonly reads: Rule['reads'] }) {
   const { t } = useTranslation('world');
   const { nameOf, whoOf } = useFacts();
   return (
-    <section aria-labelledby="reads">
-      <Title order={2} id="reads" mb="xs">
-        {t('reads')}
-      </Title>
+    <TitledSection id="reads" title={t('reads')}>
       <List>
         {reads.map(({ kind, name, by = [], validDays }) => (
           <List.Item key={`${kind} ${name}`}>
@@ -64,7 +59,7 @@ function RuleInputs({ reads }: { readonly reads: Rule['reads'] }) {
           </List.Item>
         ))}
       </List>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -92,10 +87,7 @@ function Conditions({ conditions }: { readonly conditions: Readonly<Record<'appl
     return text === undefined ? [] : [{ part, text }];
   });
   return (
-    <section aria-labelledby="conditions">
-      <Title order={2} id="conditions" mb="xs">
-        {t('conditions')}
-      </Title>
+    <TitledSection id="conditions" title={t('conditions')}>
       {parts.map(({ part, text }) => (
         <div key={part}>
           <Text fw={600} size="sm">
@@ -111,7 +103,7 @@ function Conditions({ conditions }: { readonly conditions: Readonly<Record<'appl
         </div>
       ))}
       <Glossary text={parts.map(({ text }) => text).join(' ')} />
-    </section>
+    </TitledSection>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Anchor, Button, Group, NativeSelect, Paper, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Anchor, Button, Group, NativeSelect, Paper, Stack, Text, TextInput } from '@mantine/core';
 import { useDebouncedValue } from '@mantine/hooks';
 import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
@@ -8,8 +8,10 @@ import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { useMe } from '../../../shared/app/person.js';
 import { Loaded } from '../../../shared/ui/loading.js';
+import { SideNote } from '../../../shared/ui/notes.js';
 import { Page } from '../../../shared/ui/page.js';
 import { useRules } from '../../../shared/rules/rules.js';
+import { TitledSection } from '../../../shared/ui/titled-section.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 import { Adoption } from './adoption.js';
 
@@ -31,12 +33,12 @@ function Rule({ rule }: { readonly rule: Line }) {
       <Anchor component={Link} href={`/rulebook/${code}`} fw={600}>
         {titleOf(code, factorOf(code, title))}
       </Anchor>
-      <Text size="sm" c="dimmed">
+      <SideNote>
         {code}
         {effect !== undefined && ` · ${t(`terms:effect.${effect}`)}`}
         {weight !== undefined && ` · ${t(`weight.${weight}`)}`}
         {state !== undefined && ` · ${t('of-state', { state })}`}
-      </Text>
+      </SideNote>
       {question !== undefined && <Text size="sm">{wordingOf(code, 'question', question)}</Text>}
     </Paper>
   );
@@ -49,16 +51,13 @@ function Chapters({ rules }: { readonly rules: readonly Line[] }) {
   return filled
     .filter(({ of }) => of.length > 0)
     .map(({ chapter, of }) => (
-      <section key={chapter} aria-labelledby={`chapter-${chapter}`}>
-        <Title order={2} id={`chapter-${chapter}`} mb="xs">
-          {t(`chapter.${chapter}`)}
-        </Title>
+      <TitledSection key={chapter} id={`chapter-${chapter}`} title={t(`chapter.${chapter}`)}>
         <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
           {of.map((rule) => (
             <Rule key={rule.code} rule={rule} />
           ))}
         </Stack>
-      </section>
+      </TitledSection>
     ));
 }
 
