@@ -1,9 +1,9 @@
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsString, Length } from 'class-validator';
+import { Message } from './message.js';
 
 /** Asks whether two accounts belong to one person, before any second signature. Intake knows who owns each account. */
-export class SamePersonQuestion {
+export class SamePersonQuestion extends Message {
   static readonly type = 'account.same-person';
-  static readonly version = 1;
   static subjectOf(): string {
     return 'accounts';
   }

@@ -1,4 +1,3 @@
-import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   IsArray,
@@ -12,8 +11,9 @@ import {
   Length,
   Matches,
   Min,
-  ValidateNested,
 } from 'class-validator';
+import { Message } from './message.js';
+import { ListOf } from './nested-fields.js';
 import { IsCountryCode } from './validators.js';
 import { ALERT_CODES } from './vocabulary/alerts.js';
 import { SEVERITIES } from './vocabulary/alerts/declaration.js';
@@ -37,9 +37,8 @@ export class Audience {
  * Reports an alert condition. The service that owns the cause sends it (docs/concepts/alerts.md). Notification groups, delivers and
  * escalates alerts, but derives none itself.
  */
-export class AttentionRaised {
+export class AttentionRaised extends Message {
   static readonly type: string = 'attention.raised';
-  static readonly version: number = 1;
   static subjectOf(message: AttentionRaised): string {
     return message.dedupeKey;
   }
@@ -52,7 +51,7 @@ export class AttentionRaised {
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
   @IsOptional() @IsISO8601() dueAt!: string | null;
-  @IsArray() @ArrayMaxSize(MAX_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
+  @ListOf(Audience, MAX_AUDIENCE) audience!: Audience[];
   /** The authority that owns the case, within which the alert escalates. Omitted if there is none. */
   @IsOptional() @IsString() @Length(1, 64) authority?: string | null;
   /** Codes that explain it (SG-xx, SV-xx, G-xx). */
@@ -61,9 +60,8 @@ export class AttentionRaised {
 }
 
 /** Reports that the cause is gone, which closes its alert. */
-export class AttentionCleared {
+export class AttentionCleared extends Message {
   static readonly type: string = 'attention.cleared';
-  static readonly version: number = 1;
   static subjectOf(message: AttentionCleared): string {
     return message.dedupeKey;
   }
@@ -71,14 +69,14 @@ export class AttentionCleared {
   @IsISO8601() at!: string;
 }
 
-abstract class AboutAlert {
+abstract class AboutAlert extends Message {
   @IsUUID() alertId!: string;
   @IsInt() @Min(1) version!: number;
   @IsIn(ALERT_CODES) code!: AlertCode;
   @IsIn(SEVERITIES) severity!: Severity;
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
-  @IsArray() @ArrayMaxSize(MAX_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
+  @ListOf(Audience, MAX_AUDIENCE) audience!: Audience[];
   @IsISO8601() at!: string;
   static subjectOf(message: AboutAlert): string {
     return message.alertId;
@@ -87,16 +85,13 @@ abstract class AboutAlert {
 
 export class AlertRaised extends AboutAlert {
   static readonly type: string = 'alert.raised';
-  static readonly version: number = 1;
 }
 
 export class AlertAcknowledged extends AboutAlert {
   static readonly type: string = 'alert.acknowledged';
-  static readonly version: number = 1;
 }
 
 export class AlertEscalated extends AboutAlert {
   static readonly type: string = 'alert.escalated';
-  static readonly version: number = 1;
   @IsString() @Length(1, 40) to!: string;
 }

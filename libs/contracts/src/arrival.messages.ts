@@ -1,4 +1,3 @@
-import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   IsArray,
@@ -12,9 +11,9 @@ import {
   IsUUID,
   Length,
   Min,
-  ValidateNested,
 } from 'class-validator';
-import { MAX_EXPORT_ENTRIES } from './message.js';
+import { CaseMessage, MAX_EXPORT_ENTRIES } from './message.js';
+import { ListOf } from './nested-fields.js';
 import { CheckedMeasure } from './safety-measures.js';
 
 /**
@@ -27,25 +26,21 @@ export const SAFETIES = ['safe', ...DANGERS] as const;
 export const TRAFFICKING_SIGNS = ['none', 'suspected', 'confirmed', 'unknown'] as const;
 export const FOLLOW_UP_ACTIONS = ['none', 'more-support', 'case-conference', 'protection-transfer'] as const;
 
-abstract class AboutArrival {
+abstract class AboutArrival extends CaseMessage {
   @IsUUID() caseRef!: string;
   /** Numbers the arrival and follow-up events of a case. The highest version wins. */
   @IsInt() @Min(1) version!: number;
   @IsUUID() partnerId!: string;
   @IsISO8601() at!: string;
-  static subjectOf(message: AboutArrival): string {
-    return message.caseRef;
-  }
 }
 
 /** The named caseworker met the person (docs/concepts/follow-up.md). */
 export class ArrivalConfirmed extends AboutArrival {
   static readonly type: string = 'arrival.confirmed';
-  static readonly version: number = 1;
   @IsIn(['safe', 'concern']) condition!: 'safe' | 'concern';
   @IsBoolean() handoverAccepted!: boolean;
   /** The answers about the safety plan's measures. */
-  @IsOptional() @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CheckedMeasure) measures?: CheckedMeasure[];
+  @IsOptional() @ListOf(CheckedMeasure, 40) measures?: CheckedMeasure[];
   /** Some of the return's travellers did not arrive. */
   @IsOptional() @IsBoolean() somebodyMissing?: boolean;
 }
@@ -56,7 +51,6 @@ export class ArrivalConfirmed extends AboutArrival {
  */
 export class ArrivalMissed extends AboutArrival {
   static readonly type: string = 'arrival.missed';
-  static readonly version: number = 1;
   @IsIn(['not-met', 'no-answer', 'handover-refused', 'met-unawaited']) cause!:
     | 'not-met'
     | 'no-answer'
@@ -71,7 +65,6 @@ export class ArrivalMissed extends AboutArrival {
 /** The partner had confirmed the arrival by mistake. The person is awaited again. */
 export class ArrivalRetracted extends AboutArrival {
   static readonly type: string = 'arrival.retracted';
-  static readonly version: number = 1;
   /** The time from the `arrival.confirmed` that no longer counts. */
   @IsISO8601() arrivedAt!: string;
   /** A report that the person was not met, or not taken over, counts again. */
@@ -80,7 +73,6 @@ export class ArrivalRetracted extends AboutArrival {
 
 export class FollowUpRecorded extends AboutArrival {
   static readonly type: string = 'follow-up.recorded';
-  static readonly version: number = 1;
   @IsUUID() followUpId!: string;
   /** Months after arrival, or 0 for an extra early visit (T-11). */
   @IsInt() @Min(0) month!: number;
@@ -101,7 +93,7 @@ export class FollowUpRecorded extends AboutArrival {
   /** What the partner says has to happen next. */
   @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
   /** The answers about the safety plan's measures. */
-  @IsOptional() @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CheckedMeasure) measures?: CheckedMeasure[];
+  @IsOptional() @ListOf(CheckedMeasure, 40) measures?: CheckedMeasure[];
   /** The plan has no further follow-up. */
   @IsBoolean() last!: boolean;
   /** The person ended monitoring (CN-05). */
@@ -110,7 +102,6 @@ export class FollowUpRecorded extends AboutArrival {
 
 export class FollowUpOverdue extends AboutArrival {
   static readonly type: string = 'follow-up.overdue';
-  static readonly version: number = 1;
   @IsUUID() followUpId!: string;
   @IsISO8601() dueAt!: string;
   @IsOptional() @IsBoolean() secondInARow?: boolean;
@@ -119,7 +110,6 @@ export class FollowUpOverdue extends AboutArrival {
 /** A partner that confirmed a service reports that the person is not safe. The alert (AL-19) is a separate message. */
 export class ConcernRaised extends AboutArrival {
   static readonly type: string = 'concern.raised';
-  static readonly version: number = 1;
   /** The reporting organisation, which can be asked what happened. */
   @IsString() @Length(1, 64) organisation!: string;
   @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
@@ -133,12 +123,8 @@ export class ConcernRaised extends AboutArrival {
 }
 
 /** Asks, for a subject access request (GDPR Article 15), which support was sought and what was found after the return. */
-export class FindingsQuestion {
+export class FindingsQuestion extends CaseMessage {
   static readonly type: string = 'findings.of-case';
-  static readonly version: number = 1;
-  static subjectOf(message: FindingsQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   /** How many of the newest items of each kind were already sent. */
   @IsInt() @Min(0) skip!: number;

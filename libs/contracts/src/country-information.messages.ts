@@ -1,25 +1,13 @@
-import { Type } from 'class-transformer';
-import {
-  ArrayMaxSize,
-  IsArray,
-  IsBoolean,
-  IsIn,
-  IsInt,
-  IsISO8601,
-  IsOptional,
-  IsString,
-  IsUUID,
-  Min,
-  ValidateNested,
-} from 'class-validator';
+import { ArrayMaxSize, IsArray, IsBoolean, IsIn, IsInt, IsISO8601, IsOptional, IsString, IsUUID, Min } from 'class-validator';
+import { Message } from './message.js';
+import { ListOf, Nested } from './nested-fields.js';
 import { IsCountryCode, IsDay } from './validators.js';
 import { REPORT_STATUSES } from './vocabulary/country-information.js';
 import type { ReportStatus } from './vocabulary/country-information.js';
 
 /** Asks for a report's passage or a brief's entry, so that an assessment can freeze it as a citation. Names no case. */
-export class CitationQuestion {
+export class CitationQuestion extends Message {
   static readonly type: string = 'country-information.citation';
-  static readonly version: number = 1;
   static subjectOf(message: CitationQuestion): string {
     return message.id;
   }
@@ -61,17 +49,16 @@ export class CitationAnswer {
   @IsIn(['citable', 'unknown', 'unchecked']) outcome!: 'citable' | 'unknown' | 'unchecked';
   @IsOptional() @IsString() quotation!: string | null;
   @IsArray() @ArrayMaxSize(250) @IsCountryCode({ each: true }) countries!: string[];
-  @IsArray() @ArrayMaxSize(50) @ValidateNested({ each: true }) @Type(() => CitedSource) sources!: CitedSource[];
+  @ListOf(CitedSource, 50) sources!: CitedSource[];
   /** Set for a citable entry. */
-  @IsOptional() @ValidateNested() @Type(() => CitedEntry) entry?: CitedEntry;
+  @IsOptional() @Nested(CitedEntry) entry?: CitedEntry;
 }
 
 export const MAX_MISREAD_PER_MESSAGE = 1_000;
 
 /** A newer edition or a corrected reading replaced a country report, or it was withdrawn. Assessments that cite it need attention. */
-export class CountryReportOutdated {
+export class CountryReportOutdated extends Message {
   static readonly type: string = 'country-risk.report-outdated';
-  static readonly version: number = 1;
   static subjectOf(message: CountryReportOutdated): string {
     return message.reportId;
   }

@@ -1,12 +1,12 @@
 import { ArrayMaxSize, IsArray, IsIn, IsInt, IsISO8601, IsOptional, IsString, Length, Min } from 'class-validator';
+import { Message } from './message.js';
 import { IsCountryCode, IsRegionCode } from './validators.js';
 import { DESTINATION_LEVELS } from './vocabulary/process.js';
 import type { DestinationLevel } from './vocabulary/process.js';
 
 /** A destination's profile changed. Country-risk itself repeats the affected reviews. */
-export class CountryRiskChanged {
+export class CountryRiskChanged extends Message {
   static readonly type: string = 'country-risk.changed';
-  static readonly version: number = 1;
   static subjectOf(message: CountryRiskChanged): string {
     return message.country;
   }
@@ -21,9 +21,8 @@ export class CountryRiskChanged {
 }
 
 /** Two analysts lowered a destination's level, or ended a warning there. For 30 days, neither may sign a return to it. */
-export class DestinationMadeSafer {
+export class DestinationMadeSafer extends Message {
   static readonly type: string = 'country-risk.made-safer';
-  static readonly version: number = 1;
   static subjectOf(message: DestinationMadeSafer): string {
     return message.country;
   }

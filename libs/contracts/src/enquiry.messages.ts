@@ -1,14 +1,11 @@
-import { Type } from 'class-transformer';
-import { IsArray, IsOptional, IsString, IsUUID, Length, ValidateNested } from 'class-validator';
+import { IsArray, IsOptional, IsString, IsUUID, Length } from 'class-validator';
+import { CaseMessage } from './message.js';
+import { ListOf } from './nested-fields.js';
 import { IsCountryCode } from './validators.js';
 
 /** Asks which partners in a country may get a local enquiry about a case (docs/concepts/enquiries.md). */
-export class LocalPartnersQuestion {
+export class LocalPartnersQuestion extends CaseMessage {
   static readonly type: string = 'partner.local';
-  static readonly version: number = 1;
-  static subjectOf(message: LocalPartnersQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsCountryCode() country!: string;
 }
@@ -26,5 +23,5 @@ export class LocalPartner {
 
 export class LocalPartnersAnswer {
   /** The vetted partners that can be reached and are not excluded from the case. */
-  @IsArray() @ValidateNested({ each: true }) @Type(() => LocalPartner) partners!: LocalPartner[];
+  @ListOf(LocalPartner) partners!: LocalPartner[];
 }

@@ -1,4 +1,3 @@
-import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   ArrayNotEmpty,
@@ -14,8 +13,9 @@ import {
   Matches,
   Max,
   Min,
-  ValidateNested,
 } from 'class-validator';
+import { CaseMessage } from './message.js';
+import { ListOf } from './nested-fields.js';
 import { IsCountryCode, IsDay, IsRegionCode } from './validators.js';
 import { FACTS } from './vocabulary/facts.js';
 import { HOST_SERVICES } from './vocabulary/host-services.js';
@@ -27,18 +27,14 @@ import type { ServiceCode } from './vocabulary/services.js';
  */
 export const HOST_AUTHORITY = '(host)';
 
-abstract class AboutHostSupport {
+abstract class AboutHostSupport extends CaseMessage {
   /** A random id, used only for this request. It identifies neither a referral nor a return. */
   @IsUUID() caseRef!: string;
-  static subjectOf(message: AboutHostSupport): string {
-    return message.caseRef;
-  }
 }
 
 /** A referred person needs services in the host country (docs/concepts/assistance.md). A request is never amended. */
 export class HostSupportRequested extends AboutHostSupport {
   static readonly type: string = 'assistance.requested';
-  static readonly version: number = 1;
   @IsCountryCode() country!: string;
   @IsOptional() @IsRegionCode() region!: string | null;
   /** First and last day of the services. */
@@ -64,7 +60,6 @@ export class HostSupportRequested extends AboutHostSupport {
 /** The request ends before its last day: offers are withdrawn and reserved places released. */
 export class HostSupportEnded extends AboutHostSupport {
   static readonly type: string = 'assistance.ended';
-  static readonly version: number = 1;
 }
 
 export class HostProvider {
@@ -80,12 +75,11 @@ export class HostProvider {
 /** The whole state of a host request. It replaces the other `support.*` messages, which only ever concern returns. */
 export class HostSupportChanged extends AboutHostSupport {
   static readonly type: string = 'support.host-changed';
-  static readonly version: number = 1;
   /** The highest version wins. */
   @IsInt() @Min(1) version!: number;
   @Matches(/^SR-\d{6,19}$/) number!: string;
   /** One entry for each valid confirmation. */
-  @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => HostProvider) providers!: HostProvider[];
+  @ListOf(HostProvider, 40) providers!: HostProvider[];
   /** Services for which no suitable partner is left to ask. */
   @IsArray() @ArrayUnique() @IsIn(HOST_SERVICES, { each: true }) nobodyFor!: ServiceCode[];
   /** A confirmation was withdrawn or lapsed, and has not been replaced. */

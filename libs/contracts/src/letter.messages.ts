@@ -1,12 +1,12 @@
 import { IsBoolean, IsEmail, IsOptional, IsString, IsUUID, Length, Matches, ValidateIf } from 'class-validator';
+import { Message } from './message.js';
 
 /**
  * A letter to an external recipient is due. The message carries only its id, because a letter may contain access links. Its text and
  * address are requested at sending time and are never stored in transit.
  */
-export class LetterDue {
+export class LetterDue extends Message {
   static readonly type: string = 'letter.due';
-  static readonly version: number = 1;
   static subjectOf(message: LetterDue): string {
     return message.letterId;
   }
@@ -19,9 +19,8 @@ export class EvidenceLetterDue extends LetterDue {
 }
 
 /** The mail server refused the letter of an `EvidenceLetterDue`, or accepted it after all. */
-export class EvidenceLetterUndelivered {
+export class EvidenceLetterUndelivered extends Message {
   static readonly type: string = 'alert.letter-undelivered';
-  static readonly version: number = 1;
   static subjectOf(message: EvidenceLetterUndelivered): string {
     return message.letterId;
   }
@@ -31,9 +30,8 @@ export class EvidenceLetterUndelivered {
 }
 
 /** Asks for a letter's text. The sending service asks at every delivery attempt, and the reply is a `LetterText`. */
-export class LetterQuestion {
+export class LetterQuestion extends Message {
   static readonly type: string = 'letter.text';
-  static readonly version: number = 1;
   static subjectOf(message: LetterQuestion): string {
     return message.letterId;
   }

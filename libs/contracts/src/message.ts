@@ -9,6 +9,18 @@ export interface MessageClass<T extends object = object> {
   subjectOf(message: T): string;
 }
 
+/** A message in its first version. A class overrides `version` with its first breaking change. */
+export abstract class Message {
+  static readonly version: number = 1;
+}
+
+/** A message whose subject is one case. */
+export abstract class CaseMessage extends Message {
+  static subjectOf(message: { readonly caseRef: string }): string {
+    return message.caseRef;
+  }
+}
+
 /**
  * The maximum number of entries of one kind in a reply to a subject access request (GDPR Article 15). The caller repeats the query until it
  * gets fewer entries.

@@ -1,10 +1,10 @@
 import { ArrayMaxSize, IsArray, IsIn, IsInt, IsString, Length, Min } from 'class-validator';
+import { Message } from './message.js';
 import { IsDay } from './validators.js';
 
 /** An organisation's working calendar, as it configured it. It is republished every hour, so that a consumer that missed it catches up. */
-export class OrganisationCalendarArranged {
+export class OrganisationCalendarArranged extends Message {
   static readonly type: string = 'organisation.calendar-arranged';
-  static readonly version: number = 1;
   static subjectOf(message: OrganisationCalendarArranged): string {
     return message.organisation;
   }

@@ -1,4 +1,3 @@
-import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   ArrayUnique,
@@ -14,8 +13,9 @@ import {
   Length,
   Matches,
   Min,
-  ValidateNested,
 } from 'class-validator';
+import { CaseMessage, Message } from './message.js';
+import { ListOf, Nested } from './nested-fields.js';
 import { SafetyMeasures } from './safety-measures.js';
 import { AreCodedEvidence, AreCodedFacts, IsCountryCode, IsDay, IsRegionCode } from './validators.js';
 import { INVITED_AS } from './vocabulary/alerts.js';
@@ -59,7 +59,7 @@ export class CodedPerson {
  * The facts of `revision` were recorded (docs/concepts/data-protection.md). The message is pseudonymous and identifies nobody outside
  * intake.
  */
-export class FactsOnRecord {
+export class FactsOnRecord extends Message {
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   /** When the revision was recorded. The first review takes its `asOf` day from this, and later reviews use the clock. */
@@ -69,8 +69,8 @@ export class FactsOnRecord {
   /** Null means unknown, in which case the destination has the profile `unknown`. */
   @IsOptional() @IsCountryCode() destinationCountry!: string | null;
   @IsOptional() @IsRegionCode() destinationRegion!: string | null;
-  @IsOptional() @ValidateNested() @Type(() => TravelWindow) travelWindow!: TravelWindow | null;
-  @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CodedPerson) persons!: CodedPerson[];
+  @IsOptional() @Nested(TravelWindow) travelWindow!: TravelWindow | null;
+  @ListOf(CodedPerson, 40) persons!: CodedPerson[];
   /** The coded facts of classes B to D. An absent fact is unknown. */
   @IsObject() @AreCodedFacts() facts!: Facts;
   @IsArray() @ArrayMaxSize(MAX_EVIDENCE) @AreCodedEvidence() evidence!: EvidenceRecord[];
@@ -88,13 +88,12 @@ export class FactsOnRecord {
   /** Intake will say whether support is paused once this revision is reviewed. No partner is newly asked before that. */
   @IsOptional() @IsBoolean() pauseCheckFollows?: boolean;
   /** Set if this revision may have changed the safety plan. Otherwise the earlier measures still apply. */
-  @IsOptional() @ValidateNested() @Type(() => SafetyMeasures) safetyMeasures?: SafetyMeasures;
+  @IsOptional() @Nested(SafetyMeasures) safetyMeasures?: SafetyMeasures;
 }
 
 /** The first revision was recorded. Consumers review it and request support. */
 export class ReturnSubmitted extends FactsOnRecord {
   static readonly type: string = 'return.submitted';
-  static readonly version: number = 1;
   static subjectOf(message: FactsOnRecord): string {
     return message.caseRef;
   }
@@ -103,13 +102,12 @@ export class ReturnSubmitted extends FactsOnRecord {
 /** A later revision was recorded. Other services' results for earlier revisions are stale. */
 export class ReturnRevised extends FactsOnRecord {
   static readonly type: string = 'return.revised';
-  static readonly version: number = 1;
   static subjectOf(message: FactsOnRecord): string {
     return message.caseRef;
   }
 }
 
-abstract class AboutReturn {
+abstract class AboutReturn extends CaseMessage {
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   /** Numbers the events of this return, and is assigned under its lock. The highest version wins. */
@@ -117,9 +115,6 @@ abstract class AboutReturn {
   @IsString() @Length(1, 64) authority!: string;
   @IsOptional() @IsCountryCode() destinationCountry!: string | null;
   @IsISO8601() at!: string;
-  static subjectOf(message: AboutReturn): string {
-    return message.caseRef;
-  }
 }
 
 /**
@@ -132,18 +127,12 @@ export class InvitedAccount {
 
 abstract class NewsOfReturn extends AboutReturn {
   /** The accounts to notify besides the authority and its monitors. Absent means none. */
-  @IsOptional()
-  @IsArray()
-  @ArrayMaxSize(MAX_INVITED)
-  @ValidateNested({ each: true })
-  @Type(() => InvitedAccount)
-  invited?: InvitedAccount[];
+  @IsOptional() @ListOf(InvitedAccount, MAX_INVITED) invited?: InvitedAccount[];
 }
 
 /** The derived state changed. Carries no facts. */
 export class ReturnStatusChanged extends NewsOfReturn {
   static readonly type: string = 'return.status-changed';
-  static readonly version: number = 1;
   /** null: the return is new. */
   @IsOptional() @IsIn(RETURN_STATES) from!: ReturnState | null;
   @IsIn(RETURN_STATES) to!: ReturnState;
@@ -161,7 +150,6 @@ export class ReturnStatusChanged extends NewsOfReturn {
 /** Whether the support request is paused, because a stated legal bar or a hold may prevent the return. Never names the cause. */
 export class ReturnSupportChecked extends AboutReturn {
   static readonly type: string = 'return.support-checked';
-  static readonly version: number = 1;
   @IsBoolean() supportPaused!: boolean;
   /** The lead and receiving partners may know the arrival time: the return is approved and booked, and the person consents (CN-02). */
   @IsBoolean() arrivalShared!: boolean;
@@ -170,32 +158,27 @@ export class ReturnSupportChecked extends AboutReturn {
 /** The case changed without a change of state, for example by a signature, a support confirmation or a journey. Carries no details. */
 export class ReturnUpdated extends NewsOfReturn {
   static readonly type: string = 'return.updated';
-  static readonly version: number = 1;
 }
 
 /** The last required signature was given. */
 export class ReturnApproved extends AboutReturn {
   static readonly type: string = 'return.approved';
-  static readonly version: number = 1;
   @IsString() @Length(64, 64) outcomeDigest!: string;
   @IsIn(OVERALL_LEVELS) level!: OverallLevel;
 }
 
 export class ReturnRefused extends AboutReturn {
   static readonly type: string = 'return.refused';
-  static readonly version: number = 1;
 }
 
 /** An approval is suspended. Nobody travels until an authorised user reconfirms it. */
 export class ReturnSuspended extends AboutReturn {
   static readonly type: string = 'return.suspended';
-  static readonly version: number = 1;
   @IsArray() @ArrayMaxSize(100) @Matches(/^[A-Za-z0-9-]{1,40}$/, { each: true }) causes!: string[];
 }
 
 export class ReturnWithdrawn extends AboutReturn {
   static readonly type: string = 'return.withdrawn';
-  static readonly version: number = 1;
   @IsIn(['authority', 'person']) by!: 'authority' | 'person';
 }
 
@@ -205,7 +188,6 @@ export class ReturnWithdrawn extends AboutReturn {
  */
 export class ReturnClosed extends AboutReturn {
   static readonly type: string = 'return.closed';
-  static readonly version: number = 1;
 }
 
 /**
@@ -214,13 +196,11 @@ export class ReturnClosed extends AboutReturn {
  */
 export class ReturnReopened extends AboutReturn {
   static readonly type: string = 'return.reopened';
-  static readonly version: number = 1;
 }
 
 /** The person departed, possibly without clearance (`outside`). Support, arrival and follow-up continue either way. */
 export class ReturnDeparted extends AboutReturn {
   static readonly type: string = 'return.departed';
-  static readonly version: number = 1;
   @IsISO8601() departedAt!: string;
   @IsOptional() @IsISO8601() scheduledArrivalAt!: string | null;
   @IsBoolean() outside!: boolean;
@@ -229,12 +209,8 @@ export class ReturnDeparted extends AboutReturn {
 }
 
 /** An arrival time was planned or changed. The lead partner replies whether somebody will be there. */
-export class ReturnHourChanged {
+export class ReturnHourChanged extends CaseMessage {
   static readonly type: string = 'return.hour-changed';
-  static readonly version: number = 1;
-  static subjectOf(message: ReturnHourChanged): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsISO8601() arrivesAt!: string;
@@ -254,14 +230,10 @@ export class ReturnHourChanged {
  * Lists all accounts that currently look after a case's person, and is sent on every change. Among the users in their roles, only these
  * accounts receive the case's alerts.
  */
-export class ReturnInvited {
+export class ReturnInvited extends CaseMessage {
   static readonly type: string = 'return.invited';
-  static readonly version: number = 1;
-  static subjectOf(message: ReturnInvited): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
-  @IsArray() @ArrayMaxSize(MAX_INVITED) @ValidateNested({ each: true }) @Type(() => InvitedAccount) invited!: InvitedAccount[];
+  @ListOf(InvitedAccount, MAX_INVITED) invited!: InvitedAccount[];
   /** The latest message wins. Alerts raised later name their own recipients. */
   @IsISO8601() at!: string;
 }
@@ -270,12 +242,8 @@ export class ReturnInvited {
  * Lists the cases of the same family group and the linked cases of the same people. A partner that is barred from one of these cases is
  * barred from all.
  */
-export class ReturnRelated {
+export class ReturnRelated extends CaseMessage {
   static readonly type: string = 'return.related';
-  static readonly version: number = 1;
-  static subjectOf(message: ReturnRelated): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   /** The partner that was just barred from the case. Absent if the case joined a family group, or the person left without clearance. */
   @IsOptional() @IsUUID() partnerId?: string;
@@ -288,12 +256,8 @@ export class ReturnRelated {
 }
 
 /** The case was transferred to another authority, which takes over its open alerts. */
-export class ReturnHandedOver {
+export class ReturnHandedOver extends CaseMessage {
   static readonly type: string = 'return.handed-over';
-  static readonly version: number = 1;
-  static subjectOf(message: ReturnHandedOver): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsString() @Length(1, 64) former!: string;
@@ -303,14 +267,12 @@ export class ReturnHandedOver {
 
 export class ReturnObjectionLodged extends AboutReturn {
   static readonly type: string = 'return.objection-lodged';
-  static readonly version: number = 1;
   @IsUUID() objectionId!: string;
   @IsString() @Length(1, 64) lodgedBy!: string;
 }
 
 export class ReturnObjectionResolved extends AboutReturn {
   static readonly type: string = 'return.objection-resolved';
-  static readonly version: number = 1;
   @IsUUID() objectionId!: string;
   /** `answered` means that later changes have addressed an upheld or partly upheld objection. */
   @IsIn(['upheld', 'partly-upheld', 'dismissed', 'answered']) outcome!: 'upheld' | 'partly-upheld' | 'dismissed' | 'answered';
@@ -328,13 +290,9 @@ export type LeftOfCase = (typeof LEFT_OF_CASE)[number];
  * - `nothing`: everything is deleted.
  * Data that was already reduced further stays so, and late messages about the return are not stored.
  */
-export class ReturnErased {
+export class ReturnErased extends CaseMessage {
   static readonly type: string = 'return.erased';
-  static readonly version: number = 1;
   @IsUUID() caseRef!: string;
   @IsIn(LEFT_OF_CASE) left!: LeftOfCase;
   @IsISO8601() at!: string;
-  static subjectOf(message: ReturnErased): string {
-    return message.caseRef;
-  }
 }

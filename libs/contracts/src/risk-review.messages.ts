@@ -16,7 +16,8 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
-import { MAX_EXPORT_ENTRIES } from './message.js';
+import { CaseMessage, MAX_EXPORT_ENTRIES, Message } from './message.js';
+import { ListOf, Nested } from './nested-fields.js';
 import { PROCEDURES } from './own-request.js';
 import type { Procedure } from './own-request.js';
 import { IsCountryCode, IsResidual } from './validators.js';
@@ -56,7 +57,7 @@ export class ReviewedSafeguard {
 }
 
 /** A review's outcome and its basis. */
-class ReviewOutcome {
+class ReviewOutcome extends Message {
   @IsISO8601() asOf!: string;
   @IsInt() @Min(0) profileVersion!: number;
   @IsString() @Length(64, 64) rulebookDigest!: string;
@@ -91,13 +92,12 @@ class ReviewOutcome {
    */
   @IsOptional() @IsArray() @ArrayMaxSize(300) @Matches(/^SG-[0-9A-Z-]{2,20}$/, { each: true }) seniorReasons?: string[];
   /** Every safeguard of the rulebook, once. */
-  @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => ReviewedSafeguard) safeguards!: ReviewedSafeguard[];
+  @ListOf(ReviewedSafeguard, 300) safeguards!: ReviewedSafeguard[];
 }
 
 /** Outcome of the review of one revision. The trace is read through the API. */
 export class RiskReviewCompleted extends ReviewOutcome {
   static readonly type: string = 'risk-review.completed';
-  static readonly version: number = 1;
   static subjectOf(message: RiskReviewCompleted): string {
     return message.caseRef;
   }
@@ -127,7 +127,6 @@ export const MAX_RENEWED_CASES = 50;
 /** A general change gave all these cases the same new outcome. It is sent once and applies to each case. */
 export class RiskReviewsRenewed extends ReviewOutcome {
   static readonly type: string = 'risk-review.renewed';
-  static readonly version: number = 1;
   static subjectOf(message: RiskReviewsRenewed): string {
     return message.outcomeDigest;
   }
@@ -140,12 +139,8 @@ export class RiskReviewsRenewed extends ReviewOutcome {
 }
 
 /** Checks at decision and departure that a review is still valid (docs/concepts/decisions.md#guards). */
-export class RiskReviewStandingQuestion {
+export class RiskReviewStandingQuestion extends CaseMessage {
   static readonly type: string = 'risk-review.standing';
-  static readonly version: number = 1;
-  static subjectOf(message: RiskReviewStandingQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   /**
@@ -167,12 +162,8 @@ export class StandingAnswer {
 }
 
 /** Asks why safeguards are open, on behalf of a user with access to the case. Intake asks, because only it knows who has access. */
-export class RiskReviewReasonsQuestion {
+export class RiskReviewReasonsQuestion extends CaseMessage {
   static readonly type: string = 'risk-review.reasons';
-  static readonly version: number = 1;
-  static subjectOf(message: RiskReviewReasonsQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsUUID() reviewId!: string;
 }
@@ -189,7 +180,7 @@ export class AppliedRule {
   @IsString() code!: string;
   @IsString() title!: string;
   /** The sources in force on the day of the review. */
-  @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => CitedLaw) law!: CitedLaw[];
+  @ListOf(CitedLaw, 300) law!: CitedLaw[];
 }
 
 /** A senior officer's record that their authority has adopted a rulebook. */
@@ -206,20 +197,16 @@ export class RiskReviewReasonsAnswer {
   /** The risk factors that are established or unknown. */
   @IsOptional() @IsArray() @ArrayMaxSize(300) @IsObject({ each: true }) factors?: Record<string, unknown>[];
   /** Every safeguard that applies, for the decision document. */
-  @IsOptional() @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => AppliedRule) applied?: AppliedRule[];
+  @IsOptional() @ListOf(AppliedRule, 300) applied?: AppliedRule[];
   /** Absent unless the case's authority has adopted the review's rulebook. */
-  @IsOptional() @ValidateNested() @Type(() => RulebookAdoption) adoption?: RulebookAdoption;
+  @IsOptional() @Nested(RulebookAdoption) adoption?: RulebookAdoption;
   /** The destination profile that the review used. */
   @IsObject() destination!: Record<string, unknown>;
 }
 
 /** Asks for a case's reviews, for a subject access request (GDPR Article 15). */
-export class ReviewsQuestion {
+export class ReviewsQuestion extends CaseMessage {
   static readonly type: string = 'risk-review.of-case';
-  static readonly version: number = 1;
-  static subjectOf(message: ReviewsQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   /** How many of the newest reviews were already sent. */
   @IsInt() @Min(0) skip!: number;
@@ -231,12 +218,8 @@ export class ReviewsAnswer {
 }
 
 /** Asks for everything that is needed to reproduce one review, for a decision record. */
-export class ReviewBasisQuestion {
+export class ReviewBasisQuestion extends CaseMessage {
   static readonly type: string = 'risk-review.basis';
-  static readonly version: number = 1;
-  static subjectOf(message: ReviewBasisQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsUUID() reviewId!: string;
 }

@@ -1,4 +1,3 @@
-import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   ArrayNotEmpty,
@@ -14,8 +13,9 @@ import {
   Length,
   Matches,
   Min,
-  ValidateNested,
 } from 'class-validator';
+import { CaseMessage, Message } from './message.js';
+import { ListOf, Nested } from './nested-fields.js';
 import { MAX_RELATED, TravelWindow } from './return.messages.js';
 import { StandingAnswer } from './risk-review.messages.js';
 import { IsCountryCode, IsDay, IsRegionCode } from './validators.js';
@@ -35,20 +35,16 @@ export class RequiredService {
 }
 
 /** What a revision needs at its destination. It is sent for every revision, even if unchanged or empty (docs/concepts/support.md). */
-export class SupportRequested {
+export class SupportRequested extends CaseMessage {
   static readonly type: string = 'support.requested';
-  static readonly version: number = 1;
-  static subjectOf(message: SupportRequested): string {
-    return message.caseRef;
-  }
   @IsUUID() supportRequestId!: string;
   @IsInt() @Min(1) version!: number;
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   @IsOptional() @IsCountryCode() country!: string | null;
   @IsOptional() @IsRegionCode() region!: string | null;
-  @IsOptional() @ValidateNested() @Type(() => TravelWindow) travelWindow!: TravelWindow | null;
-  @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => RequiredService) services!: RequiredService[];
+  @IsOptional() @Nested(TravelWindow) travelWindow!: TravelWindow | null;
+  @ListOf(RequiredService, 40) services!: RequiredService[];
   /** The number of partners asked. Zero shows, on the day of submission, that no partner is suitable. */
   @IsInt() @Min(0) partnersAsked!: number;
   /** The request number, shared by all revisions of a return to one country. Absent in messages of earlier versions. */
@@ -70,12 +66,8 @@ export class FundingTerms {
 }
 
 /** A partner commits to these services for these days and this place. Capacity is reserved in the same transaction. */
-export class SupportConfirmed {
+export class SupportConfirmed extends CaseMessage {
   static readonly type: string = 'support.confirmed';
-  static readonly version: number = 1;
-  static subjectOf(message: SupportConfirmed): string {
-    return message.caseRef;
-  }
   @IsUUID() confirmationId!: string;
   /** Numbers the events of this confirmation. The highest version wins, and a withdrawal that arrives first leaves a tombstone. */
   @IsInt() @Min(1) version!: number;
@@ -110,15 +102,11 @@ export class SupportConfirmed {
    */
   @IsOptional() @IsUUID() siteId?: string | null;
   /** Absent if the offer had no terms, and in messages of earlier versions. */
-  @IsOptional() @ValidateNested() @Type(() => FundingTerms) funding?: FundingTerms;
+  @IsOptional() @Nested(FundingTerms) funding?: FundingTerms;
 }
 
-export class SupportDeclined {
+export class SupportDeclined extends CaseMessage {
   static readonly type: string = 'support.declined';
-  static readonly version: number = 1;
-  static subjectOf(message: SupportDeclined): string {
-    return message.caseRef;
-  }
   @IsUUID() supportRequestId!: string;
   @IsInt() @Min(1) version!: number;
   @IsUUID() caseRef!: string;
@@ -128,7 +116,7 @@ export class SupportDeclined {
   @IsIn(DECLINE_REASONS) reason!: DeclineReason;
 }
 
-abstract class SupportEnded {
+abstract class SupportEnded extends CaseMessage {
   @IsUUID() confirmationId!: string;
   @IsInt() @Min(1) version!: number;
   @IsUUID() supportRequestId!: string;
@@ -138,20 +126,15 @@ abstract class SupportEnded {
   @IsISO8601() at!: string;
   /** The partner is suspended or has a conflict of interest, and must no longer see the case. */
   @IsOptional() @IsBoolean() partnerOut?: boolean;
-  static subjectOf(message: SupportEnded): string {
-    return message.caseRef;
-  }
 }
 
 /** The confirmation expired or was not reaffirmed. */
 export class SupportLapsed extends SupportEnded {
   static readonly type: string = 'support.lapsed';
-  static readonly version: number = 1;
 }
 
 export class SupportWithdrawn extends SupportEnded {
   static readonly type: string = 'support.withdrawn';
-  static readonly version: number = 1;
   @IsIn(DECLINE_REASONS) reason!: DeclineReason;
 }
 
@@ -159,23 +142,15 @@ export class SupportWithdrawn extends SupportEnded {
  * An authority barred this partner from the case, or the partner declared a conflict of interest in it. Intake replies with `ReturnRelated`
  * if there are related cases.
  */
-export class PartnerBarred {
+export class PartnerBarred extends CaseMessage {
   static readonly type: string = 'support.partner-barred';
-  static readonly version: number = 1;
-  static subjectOf(message: PartnerBarred): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsUUID() partnerId!: string;
 }
 
 /** Lists the partners now barred from the case, after a bar was added, inherited or ended. The latest message wins. */
-export class BarsChanged {
+export class BarsChanged extends CaseMessage {
   static readonly type: string = 'support.bars-changed';
-  static readonly version: number = 1;
-  static subjectOf(message: BarsChanged): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   /** Organisation ids of the partners. */
   @IsArray() @ArrayUnique() @IsString({ each: true }) @Length(1, 64, { each: true }) organisations!: string[];
@@ -190,9 +165,8 @@ export class BarsChanged {
  * A partner that works in this country was suspended or has a conflict of interest. It is excluded from every case, whether or not it
  * confirmed support.
  */
-export class PartnerOut {
+export class PartnerOut extends Message {
   static readonly type: string = 'support.partner-out';
-  static readonly version: number = 1;
   static subjectOf(message: PartnerOut): string {
     return message.country;
   }
@@ -208,9 +182,8 @@ export class PartnerOut {
  * Says whether a partner's staff must receive no notifications about cases. Unlike `PartnerOut`, it places no hold and is sent repeatedly.
  * The latest message wins.
  */
-export class PartnerKeptAway {
+export class PartnerKeptAway extends Message {
   static readonly type: string = 'support.partner-kept-away';
-  static readonly version: number = 1;
   static subjectOf(message: PartnerKeptAway): string {
     return message.organisation;
   }
@@ -227,12 +200,8 @@ export class HeardConditions {
 }
 
 /** Checks at decision and departure that these confirmations are still valid. The reply is a `SupportStandingAnswer`. */
-export class SupportStandingQuestion {
+export class SupportStandingQuestion extends CaseMessage {
   static readonly type: string = 'support.standing';
-  static readonly version: number = 1;
-  static subjectOf(message: SupportStandingQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   /** When that revision was recorded. It is needed because an intake restored from a backup reuses revision numbers. */
@@ -242,11 +211,7 @@ export class SupportStandingQuestion {
    * At a departure, the conditions that intake knows the authority must meet for this case and its family's approved cases. Empty at a
    * decision.
    */
-  @IsArray()
-  @ArrayMaxSize(MAX_RELATED + 1)
-  @ValidateNested({ each: true })
-  @Type(() => HeardConditions)
-  heardConditions!: HeardConditions[];
+  @ListOf(HeardConditions, MAX_RELATED + 1) heardConditions!: HeardConditions[];
   /** Services that count as covered because the person declined them (docs/concepts/support.md). */
   @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
   /** Set at departure, when the lead partner must also have accepted the arrival time. */
@@ -298,20 +263,19 @@ export class SupportStandingAnswer extends StandingAnswer {
    * The dangers reported for this case and the `related` cases. Intake places one hold for each danger, even if its message was lost.
    * Absent if there are none.
    */
-  @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedDanger) dangers?: ReportedDanger[];
+  @IsOptional() @ListOf(ReportedDanger) dangers?: ReportedDanger[];
   /**
    * The arrivals reported for this case and the `related` cases. Intake places a hold for a confirmed arrival that no recorded departure
    * explains, and holds the family's returns for any other arrival.
    */
-  @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedArrival) arrivals?: ReportedArrival[];
+  @IsOptional() @ListOf(ReportedArrival) arrivals?: ReportedArrival[];
   /** The warnings of partners about this case. Intake places one hold for each, even if its message was lost. Absent if there are none. */
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) warningIds?: string[];
 }
 
 /** Asks for a partner's name, so that a person who is notified of a decision learns who will receive them. */
-export class PartnerNameQuestion {
+export class PartnerNameQuestion extends Message {
   static readonly type: string = 'partner.name';
-  static readonly version: number = 1;
   static subjectOf(message: PartnerNameQuestion): string {
     return message.partnerId;
   }
@@ -330,9 +294,8 @@ export class PartnerNameAnswer {
 }
 
 /** The ground for transferring personal data to a partner was recorded or removed. The latest `at` wins. */
-export class PartnerTransferGround {
+export class PartnerTransferGround extends Message {
   static readonly type: string = 'support.transfer-ground';
-  static readonly version: number = 1;
   static subjectOf(message: PartnerTransferGround): string {
     return message.partnerId;
   }

@@ -1,12 +1,9 @@
 import { IsBoolean, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
+import { CaseMessage } from './message.js';
 
 /** A partner warns that the person would not be safe after the return (docs/concepts/support.md#warnings). */
-export class PartnerWarned {
+export class PartnerWarned extends CaseMessage {
   static readonly type: string = 'support.warned';
-  static readonly version: number = 1;
-  static subjectOf(message: PartnerWarned): string {
-    return message.caseRef;
-  }
   @IsUUID() warningId!: string;
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 500) partnerName!: string;
@@ -17,12 +14,8 @@ export class PartnerWarned {
 }
 
 /** Asks for the public key with which to encrypt the statement of one warning. */
-export class WarningKeyQuestion {
+export class WarningKeyQuestion extends CaseMessage {
   static readonly type: string = 'warning.key';
-  static readonly version: number = 1;
-  static subjectOf(message: WarningKeyQuestion): string {
-    return message.caseRef;
-  }
   @IsUUID() warningId!: string;
   @IsUUID() caseRef!: string;
 }

@@ -1,10 +1,10 @@
-import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Query } from '@nestjs/common';
 import type { Type } from '@nestjs/common';
 import { ApiNoContentResponse, ApiOkResponse } from '@nestjs/swagger';
 import type { ServiceName } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, UuidParam } from '@safeguard/platform';
 import {
   DeadLetterDetail,
   DeadLetterListDto,
@@ -39,7 +39,7 @@ export function deadLetterController(service: ServiceName): Type {
     @Allows('dead-letters.read')
     @ApiOkResponse({ type: DeadLetterDetail })
     @ApiProblems('not-found')
-    show(@CurrentCaller() caller: Caller, @Param('deadLetterId', UuidPipe) id: string): Promise<DeadLetterDetail> {
+    show(@CurrentCaller() caller: Caller, @UuidParam('deadLetterId') id: string): Promise<DeadLetterDetail> {
       return this.deadLetters.show(caller, id);
     }
 
@@ -58,7 +58,7 @@ export function deadLetterController(service: ServiceName): Type {
     @Allows('dead-letters.replay')
     @ApiNoContentResponse()
     @ApiProblems('not-found', 'dead-letter-settled')
-    async replay(@CurrentCaller() caller: Caller, @Param('deadLetterId', UuidPipe) id: string, @Body() dto: ReplayDto): Promise<void> {
+    async replay(@CurrentCaller() caller: Caller, @UuidParam('deadLetterId') id: string, @Body() dto: ReplayDto): Promise<void> {
       await this.deadLetters.replay(caller, id, dto.why);
     }
 
@@ -68,7 +68,7 @@ export function deadLetterController(service: ServiceName): Type {
     @Allows('dead-letters.discard')
     @ApiNoContentResponse()
     @ApiProblems('not-found', 'dead-letter-settled', 'dead-letter-needed')
-    async discard(@CurrentCaller() caller: Caller, @Param('deadLetterId', UuidPipe) id: string, @Body() dto: DiscardDto): Promise<void> {
+    async discard(@CurrentCaller() caller: Caller, @UuidParam('deadLetterId') id: string, @Body() dto: DiscardDto): Promise<void> {
       await this.deadLetters.discard(caller, id, dto.why);
     }
   }

@@ -1,7 +1,7 @@
 import { Body, Controller, Param } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import {
   EnteredOverrideView,
@@ -38,7 +38,7 @@ export class RegionOverrideController {
   confirm(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('overrideId', UuidPipe) overrideId: string,
+    @UuidParam('overrideId') overrideId: string,
   ): Promise<RegionOverrideView> {
     return this.overrides.confirm(caller, code, overrideId);
   }
@@ -53,7 +53,7 @@ export class RegionOverrideController {
   end(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('overrideId', UuidPipe) overrideId: string,
+    @UuidParam('overrideId') overrideId: string,
     @Body() { reason }: RegionOverrideEndDto,
   ): Promise<RegionOverrideView> {
     return this.overrides.end(caller, code, overrideId, reason);
@@ -64,7 +64,7 @@ export class RegionOverrideController {
   keep(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('overrideId', UuidPipe) overrideId: string,
+    @UuidParam('overrideId') overrideId: string,
   ): Promise<RegionOverrideView> {
     return this.overrides.cancelEndRequest(caller, code, overrideId);
   }

@@ -1,7 +1,7 @@
-import { Body, Controller, Header, Param } from '@nestjs/common';
+import { Body, Controller, Header } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { RecordedEvidenceDto } from '../registration/evidence/evidence.dto.js';
 import { SafetyPlanDto, SafetyPlanView } from './safety-plan/safety-plan.dto.js';
@@ -31,7 +31,7 @@ export class WrittenEvidenceController {
   /** Returns the written safety plan, and the risks that it must answer. */
   @Read('safety-plan', { right: 'return.read', answer: SafetyPlanView, problems: ['identity-unreadable'] })
   @Header('cache-control', 'no-store')
-  readPlan(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<SafetyPlanView> {
+  readPlan(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<SafetyPlanView> {
     return this.plans.read(caller, caseRef);
   }
 
@@ -39,7 +39,7 @@ export class WrittenEvidenceController {
   @Action('safety-plan', { right: 'return.safety-plan', answer: RecordedEvidenceDto, problems: [...FILING] })
   writePlan(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: SafetyPlanDto,
   ): Promise<Filed> {
@@ -49,7 +49,7 @@ export class WrittenEvidenceController {
   /** Lists the written senior reviews. */
   @Read('senior-review', { right: 'return.read', answer: SeniorReviewsView, problems: ['identity-unreadable'] })
   @Header('cache-control', 'no-store')
-  listReviews(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<SeniorReviewsView> {
+  listReviews(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<SeniorReviewsView> {
     return this.reviews.list(caller, caseRef);
   }
 
@@ -57,7 +57,7 @@ export class WrittenEvidenceController {
   @Action('senior-review', { right: 'return.senior-review', answer: RecordedEvidenceDto, problems: [...FILING] })
   writeReview(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: SeniorReviewDto,
   ): Promise<Filed> {

@@ -1,8 +1,8 @@
-import { applyDecorators, Body, Controller, Header, Param, Query, StreamableFile } from '@nestjs/common';
+import { applyDecorators, Body, Controller, Header, Query, StreamableFile } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { PAGE_STYLE_HEADER, styleSource, UuidPipe } from '@safeguard/platform';
+import { CaseRef, PAGE_STYLE_HEADER, styleSource } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { maskedForReader } from '../vault/identity-vault/decrypted-texts.store.js';
 import { DecisionDocumentQuery, DecisionDraftDto, DocumentFormatQuery } from './decision-document.dto.js';
@@ -42,11 +42,7 @@ export class DecisionDocumentController {
    */
   @Read('', { right: 'return.decision-document', problems: ['nothing-to-tell'] })
   @ProducesDocument()
-  async read(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Query() query: DecisionDocumentQuery,
-  ): Promise<StreamableFile> {
+  async read(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() query: DecisionDocumentQuery): Promise<StreamableFile> {
     return fileOf(await this.documents.read(caller, caseRef, query.decision), query);
   }
 
@@ -55,7 +51,7 @@ export class DecisionDocumentController {
   @ProducesDocument()
   async preview(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() query: DocumentFormatQuery,
     @Body() draft: DecisionDraftDto,
   ): Promise<StreamableFile> {

@@ -1,7 +1,7 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { FiguresView } from './figures.dto.js';
 import { FiguresService } from './figures.service.js';
@@ -29,7 +29,7 @@ export class WorklistController {
 
   /** Deletes one of the caller's saved filters. */
   @Action('saved-filters/:savedFilterId', { method: 'delete', right: 'return.read', status: 204, idempotent: true })
-  drop(@CurrentCaller() caller: Caller, @Param('savedFilterId', UuidPipe) savedFilterId: string): Promise<void> {
+  drop(@CurrentCaller() caller: Caller, @UuidParam('savedFilterId') savedFilterId: string): Promise<void> {
     return this.worklists.delete(caller, savedFilterId);
   }
 

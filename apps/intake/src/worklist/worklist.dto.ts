@@ -1,8 +1,9 @@
 import { ApiProperty, PickType } from '@nestjs/swagger';
 import { RETURN_STATES } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
+import { Text } from '@safeguard/platform';
 import { Type } from 'class-transformer';
-import { IsDefined, IsString, Length, Matches, ValidateNested } from 'class-validator';
+import { IsDefined, Matches, ValidateNested } from 'class-validator';
 import { ListQuery } from '../registration/create/planned-return.dto.js';
 
 /** The filters of a list of returns. The search text is excluded, because it may be a name. */
@@ -22,9 +23,7 @@ export class ReturnFilterDto extends PickType(ListQuery, [
 
 export class SavedFilterDto {
   /** Saving under an existing name replaces that filter. */
-  @ApiProperty({ minLength: 1, maxLength: 60 })
-  @IsString()
-  @Length(1, 60)
+  @Text(60)
   @Matches(/^[^\p{Cc}]+$/u)
   name!: string;
 

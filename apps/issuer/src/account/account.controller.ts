@@ -1,7 +1,7 @@
-import { Body, Controller, Headers, Param, Query } from '@nestjs/common';
+import { Body, Controller, Headers, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { PageQuery, UuidPipe } from '@safeguard/platform';
+import { PageQuery, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { AccountPageDto, EndedAccountDto, NewRolesDto, RoleChangeDto } from './account.dto.js';
 import { Accounts } from './accounts.service.js';
@@ -33,7 +33,7 @@ export class AccountController {
   changeRoles(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('accountId', UuidPipe) accountId: string,
+    @UuidParam('accountId') accountId: string,
     @Body() { roles }: NewRolesDto,
   ): Promise<RoleChangeDto> {
     return this.roleChanges.change(caller, { authorization }, accountId, roles);
@@ -52,7 +52,7 @@ export class AccountController {
   end(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('accountId', UuidPipe) accountId: string,
+    @UuidParam('accountId') accountId: string,
   ): Promise<EndedAccountDto> {
     return this.accounts.end(caller, { authorization }, accountId);
   }

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ALERT_CODES, SEVERITIES } from '@safeguard/contracts';
 import type { AlertCode, Severity } from '@safeguard/contracts';
-import { CommaSeparated, Counter, Country, Flag, OneOf, OPTIONAL, PageQuery, SomeOf, TrueOrFalse, Uuid, Uuids } from '@safeguard/platform';
+import { CommaSeparated, Counter, Country, OneOf, OPTIONAL, PageQuery, QueryFlag, SomeOf, Uuid, Uuids } from '@safeguard/platform';
 import { ALERT_KINDS, LISTS } from './incident.js';
 import type { AlertList } from './incident.js';
 
@@ -19,7 +19,7 @@ export class AlertPageDto extends PageQuery {
   @Country(OPTIONAL) country?: string;
   @Uuid(OPTIONAL) caseRef?: string;
   /** Only alerts to which the caller has subscribed in the application. */
-  @Flag(OPTIONAL) @TrueOrFalse() subscribed?: boolean;
+  @QueryFlag() subscribed?: boolean;
 }
 
 export class AlertAcknowledgementDto {

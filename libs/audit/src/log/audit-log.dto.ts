@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { Flag, OPTIONAL, PageQuery, Text, TrueOrFalse, WholeNumber } from '@safeguard/platform';
+import { OPTIONAL, PageQuery, QueryFlag, Text, WholeNumber } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
 import { IsISO8601, IsOptional, isUUID } from 'class-validator';
 
@@ -7,7 +7,7 @@ const LARGEST = Number.MAX_SAFE_INTEGER;
 
 export class CheckpointQuery {
   /** Returns the newest checkpoint that a witness has cosigned. */
-  @Flag(OPTIONAL) @TrueOrFalse() cosigned?: boolean;
+  @QueryFlag() cosigned?: boolean;
 }
 
 export class ProofQuery {

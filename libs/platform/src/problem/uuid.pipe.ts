@@ -1,4 +1,4 @@
-import { Injectable, ParseUUIDPipe } from '@nestjs/common';
+import { Injectable, Param, ParseUUIDPipe } from '@nestjs/common';
 import type { ArgumentMetadata, PipeTransform } from '@nestjs/common';
 import { Problem } from './problem.js';
 
@@ -14,3 +14,9 @@ export class UuidPipe implements PipeTransform {
     });
   }
 }
+
+/** Reads a UUID from the route's path. */
+export const UuidParam = (name: string): ParameterDecorator => Param(name, UuidPipe);
+
+/** Reads the case's reference from the route's path. */
+export const CaseRef = (): ParameterDecorator => UuidParam('caseRef');

@@ -1,8 +1,8 @@
-import { Controller, Param } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { StoredReviewService } from '../../review/stored-review.service.js';
 import { rulebookFor } from '../../rulebook/compile-rulebook.js';
@@ -20,7 +20,7 @@ export class WaysController {
    * facts to ask for first. It never suggests changing an established fact.
    */
   @Read('', { right: 'risk-review.read', answer: WaysView })
-  async read(@CurrentCaller() caller: Caller, @Param('reviewId', UuidPipe) reviewId: string): Promise<WaysView> {
+  async read(@CurrentCaller() caller: Caller, @UuidParam('reviewId') reviewId: string): Promise<WaysView> {
     const { reviewCase, destination, rulebook, stored } = await this.reviews.read(caller, reviewId);
     const of = {
       review: reviewCase,

@@ -1,7 +1,7 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { ChangeImpactView } from '../../impact/change-impact.dto.js';
 import {
@@ -43,7 +43,7 @@ export class CountryEventController {
     answer: CountryEventView,
     problems: ['already-ended', 'override-stands', 'second-analyst'],
   })
-  confirm(@CurrentCaller() caller: Caller, @Param('eventId', UuidPipe) eventId: string): Promise<CountryEventView> {
+  confirm(@CurrentCaller() caller: Caller, @UuidParam('eventId') eventId: string): Promise<CountryEventView> {
     return this.events.confirm(caller, eventId);
   }
 
@@ -56,7 +56,7 @@ export class CountryEventController {
   })
   end(
     @CurrentCaller() caller: Caller,
-    @Param('eventId', UuidPipe) eventId: string,
+    @UuidParam('eventId') eventId: string,
     @Body() { reason }: CountryEventEndDto,
   ): Promise<CountryEventView> {
     return this.events.end(caller, eventId, reason);
@@ -69,7 +69,7 @@ export class CountryEventController {
     answer: CountryEventView,
     problems: ['already-ended'],
   })
-  keep(@CurrentCaller() caller: Caller, @Param('eventId', UuidPipe) eventId: string): Promise<CountryEventView> {
+  keep(@CurrentCaller() caller: Caller, @UuidParam('eventId') eventId: string): Promise<CountryEventView> {
     return this.events.cancelEndRequest(caller, eventId);
   }
 }

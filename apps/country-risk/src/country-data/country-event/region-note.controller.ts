@@ -1,7 +1,7 @@
 import { Body, Controller, Param } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { RegionNoteDto, RegionNoteListView, RegionNoteRetractionDto, RegionNoteView } from './region-note.dto.js';
 import { RegionNoteService } from './region-note.service.js';
@@ -31,11 +31,7 @@ export class RegionNoteController {
     answer: RegionNoteView,
     problems: ['override-stands', 'second-analyst'],
   })
-  confirm(
-    @CurrentCaller() caller: Caller,
-    @Param('code') code: string,
-    @Param('noteId', UuidPipe) noteId: string,
-  ): Promise<RegionNoteView> {
+  confirm(@CurrentCaller() caller: Caller, @Param('code') code: string, @UuidParam('noteId') noteId: string): Promise<RegionNoteView> {
     return this.notes.confirm(caller, code, noteId);
   }
 
@@ -49,7 +45,7 @@ export class RegionNoteController {
   retract(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('noteId', UuidPipe) noteId: string,
+    @UuidParam('noteId') noteId: string,
     @Body() { reason }: RegionNoteRetractionDto,
   ): Promise<RegionNoteView> {
     return this.notes.retract(caller, code, noteId, reason);
@@ -57,7 +53,7 @@ export class RegionNoteController {
 
   /** Cancels a pending retraction request, whichever analyst made it. A later retraction needs two analysts again. */
   @Action(':noteId/keeping', { right: 'country-event.record', status: 200, answer: RegionNoteView })
-  keep(@CurrentCaller() caller: Caller, @Param('code') code: string, @Param('noteId', UuidPipe) noteId: string): Promise<RegionNoteView> {
+  keep(@CurrentCaller() caller: Caller, @Param('code') code: string, @UuidParam('noteId') noteId: string): Promise<RegionNoteView> {
     return this.notes.cancelRetraction(caller, code, noteId);
   }
 }

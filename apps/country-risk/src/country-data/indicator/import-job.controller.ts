@@ -1,6 +1,6 @@
-import { Controller, Param, Query } from '@nestjs/common';
+import { Controller, Query } from '@nestjs/common';
 import { decodeId, readPage } from '@safeguard/persistence';
-import { JobsOverview, PageQuery, UuidPipe } from '@safeguard/platform';
+import { JobsOverview, PageQuery, UuidParam } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { ImportJobListView, ImportJobView } from './import-job.dto.js';
 import { ImportJobService } from './import-job.service.js';
@@ -28,7 +28,7 @@ export class ImportJobController {
 
   /** Returns a job's progress and result. */
   @Read(':jobId', { right: 'indicator.import', answer: ImportJobView })
-  read(@Param('jobId', UuidPipe) jobId: string): Promise<ImportJobView> {
+  read(@UuidParam('jobId') jobId: string): Promise<ImportJobView> {
     return this.jobs.read(jobId);
   }
 }

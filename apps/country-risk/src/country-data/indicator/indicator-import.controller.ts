@@ -1,11 +1,11 @@
 import { decodeId, readPage } from '@safeguard/persistence';
 import { Action, Read } from '@safeguard/routes';
 import { Readable } from 'node:stream';
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { ApiBody, ApiConsumes } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { PageQuery, Problem, UuidPipe } from '@safeguard/platform';
+import { PageQuery, Problem, UuidParam } from '@safeguard/platform';
 import { IMPORT_TYPES } from './import-format.js';
 import {
   AppliedView,
@@ -70,7 +70,7 @@ export class IndicatorImportController {
 
   /** Repeats the preview of an indicator import against the values now in use. */
   @Read(':importId', { right: 'indicator.import', answer: ImportView })
-  async read(@Param('importId', UuidPipe) importId: string): Promise<ImportView> {
+  async read(@UuidParam('importId') importId: string): Promise<ImportView> {
     return this.view(await this.imports.read(importId));
   }
 
@@ -84,7 +84,7 @@ export class IndicatorImportController {
   @ApiBody({ type: IndicatorApplicationDto, required: false })
   apply(
     @CurrentCaller() caller: Caller,
-    @Param('importId', UuidPipe) importId: string,
+    @UuidParam('importId') importId: string,
     @Body() { loweredSeen }: IndicatorApplicationDto,
   ): Promise<AppliedView> {
     return this.imports.apply(caller, importId, loweredSeen);
@@ -92,7 +92,7 @@ export class IndicatorImportController {
 
   /** Rejects an import that waits for a second analyst. The current values stay in use. */
   @Action(':importId/rejection', { right: 'indicator.import', status: 204, problems: ['already-applied'] })
-  reject(@CurrentCaller() caller: Caller, @Param('importId', UuidPipe) importId: string): Promise<void> {
+  reject(@CurrentCaller() caller: Caller, @UuidParam('importId') importId: string): Promise<void> {
     return this.lowering.reject(caller, importId);
   }
 

@@ -1,10 +1,10 @@
 import { Action, Read } from '@safeguard/routes';
 import { Readable } from 'node:stream';
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { ApiBody, ApiConsumes } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { Problem, UuidPipe } from '@safeguard/platform';
+import { Problem, UuidParam } from '@safeguard/platform';
 import { EncodingQuery } from '@safeguard/uploads';
 import { IMPORT_TYPES } from '../indicator/import-format.js';
 import { PublisherPreviewService } from './publisher-preview.service.js';
@@ -52,7 +52,7 @@ export class PublisherController {
   @Read('uploads/:uploadId', { right: 'indicator.import', answer: UploadedTableView, problems: ['import-refused'] })
   async table(
     @CurrentCaller() caller: Caller,
-    @Param('uploadId', UuidPipe) uploadId: string,
+    @UuidParam('uploadId') uploadId: string,
     @Query() { publisherId, ...chosen }: TableQuery,
   ): Promise<UploadedTableView> {
     const previous = publisherId === undefined ? undefined : (await this.previews.find(publisherId)).lastLayout;
@@ -75,7 +75,7 @@ export class PublisherController {
 
   /** Returns a publisher, its effect on each country, and the impact of its pending confirmation or withdrawal. */
   @Read(':publisherId', { right: 'indicator.import', answer: PublisherPreviewView })
-  async read(@CurrentCaller() caller: Caller, @Param('publisherId', UuidPipe) publisherId: string): Promise<PublisherPreviewView> {
+  async read(@CurrentCaller() caller: Caller, @UuidParam('publisherId') publisherId: string): Promise<PublisherPreviewView> {
     return publisherPreviewView(await this.previews.preview(publisherId), caller.userId);
   }
 
@@ -86,7 +86,7 @@ export class PublisherController {
     answer: PublisherStatusView,
     problems: ['publisher-status', 'second-analyst'],
   })
-  confirm(@CurrentCaller() caller: Caller, @Param('publisherId', UuidPipe) publisherId: string): Promise<PublisherStatusView> {
+  confirm(@CurrentCaller() caller: Caller, @UuidParam('publisherId') publisherId: string): Promise<PublisherStatusView> {
     return this.publishers.confirm(caller, publisherId);
   }
 
@@ -98,7 +98,7 @@ export class PublisherController {
   })
   previewEdition(
     @CurrentCaller() caller: Caller,
-    @Param('publisherId', UuidPipe) publisherId: string,
+    @UuidParam('publisherId') publisherId: string,
     @Body() dto: PublisherEditionDto,
   ): Promise<PublisherEditionView> {
     return this.publishers.previewEdition(caller, publisherId, dto);
@@ -113,7 +113,7 @@ export class PublisherController {
   })
   withdraw(
     @CurrentCaller() caller: Caller,
-    @Param('publisherId', UuidPipe) publisherId: string,
+    @UuidParam('publisherId') publisherId: string,
     @Body() { reason }: PublisherWithdrawalDto,
   ): Promise<PublisherStatusView> {
     return this.publishers.withdraw(caller, publisherId, reason);
@@ -121,7 +121,7 @@ export class PublisherController {
 
   /** Cancels a pending withdrawal request, whichever analyst made it. */
   @Action(':publisherId/keeping', { right: 'indicator.import', status: 200, answer: PublisherStatusView, problems: ['publisher-status'] })
-  keep(@CurrentCaller() caller: Caller, @Param('publisherId', UuidPipe) publisherId: string): Promise<PublisherStatusView> {
+  keep(@CurrentCaller() caller: Caller, @UuidParam('publisherId') publisherId: string): Promise<PublisherStatusView> {
     return this.publishers.cancelWithdrawal(caller, publisherId);
   }
 }

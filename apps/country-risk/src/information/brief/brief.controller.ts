@@ -1,7 +1,7 @@
 import { Body, Controller, Param, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { IfMatch, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { BriefCheckingService } from './brief-checking.service.js';
 import { BriefEditingService } from './brief-editing.service.js';
@@ -68,7 +68,7 @@ export class BriefController {
   edit(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('entryId', UuidPipe) entryId: string,
+    @UuidParam('entryId') entryId: string,
     @IfMatch() revision: number,
     @Body() entry: BriefEntryDto,
   ): Promise<BriefEntryView> {
@@ -80,7 +80,7 @@ export class BriefController {
   check(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('entryId', UuidPipe) entryId: string,
+    @UuidParam('entryId') entryId: string,
     @IfMatch() revision: number,
   ): Promise<BriefEntryView> {
     return this.editing.check(caller, { code, entryId, revision });
@@ -91,7 +91,7 @@ export class BriefController {
   remove(
     @CurrentCaller() caller: Caller,
     @Param('code') code: string,
-    @Param('entryId', UuidPipe) entryId: string,
+    @UuidParam('entryId') entryId: string,
     @IfMatch() revision: number,
   ): Promise<void> {
     return this.editing.remove(caller, { code, entryId, revision });

@@ -1,10 +1,10 @@
 import { Action } from '@safeguard/routes';
 import { Readable } from 'node:stream';
-import { Body, Controller, Get, Header, Param, StreamableFile } from '@nestjs/common';
+import { Body, Controller, Get, Header, StreamableFile } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, UuidParam } from '@safeguard/platform';
 import { ORIGINAL_TYPES } from './original.js';
 import { OriginalService } from './original.service.js';
 import { ReportUploadService } from './report-upload.service.js';
@@ -27,7 +27,7 @@ export class OriginalController {
   @ApiProduces(...Object.keys(ORIGINAL_TYPES))
   @ApiOkResponse({ schema: { type: 'string', format: 'binary' } })
   @ApiProblems('not-found')
-  async download(@CurrentCaller() caller: Caller, @Param('reportId', UuidPipe) reportId: string): Promise<StreamableFile> {
+  async download(@CurrentCaller() caller: Caller, @UuidParam('reportId') reportId: string): Promise<StreamableFile> {
     const { type, content } = await this.originals.open(caller, reportId);
     const disposition = `${type === 'application/pdf' ? 'inline' : 'attachment'}; filename="report.${ORIGINAL_TYPES[type]}"`;
     return new StreamableFile(Readable.from(content, { objectMode: false }), { type, disposition });
@@ -41,7 +41,7 @@ export class OriginalController {
     problems: ['report-refused', 'too-large', 'unsupported-media-type'],
   })
   @ApiSentFile()
-  async upload(@CurrentCaller() caller: Caller, @Param('reportId', UuidPipe) reportId: string, @Body() file: unknown): Promise<ReportView> {
+  async upload(@CurrentCaller() caller: Caller, @UuidParam('reportId') reportId: string, @Body() file: unknown): Promise<ReportView> {
     return reportView(await this.uploads.uploadAgain(caller, reportId, sentFile(file)));
   }
 
@@ -53,7 +53,7 @@ export class OriginalController {
     idempotent: false,
     problems: ['report-refused'],
   })
-  async readAgain(@CurrentCaller() caller: Caller, @Param('reportId', UuidPipe) reportId: string): Promise<ReportView> {
+  async readAgain(@CurrentCaller() caller: Caller, @UuidParam('reportId') reportId: string): Promise<ReportView> {
     return reportView(await this.uploads.readAgain(caller, reportId));
   }
 }

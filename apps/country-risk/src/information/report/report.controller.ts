@@ -1,7 +1,7 @@
 import { Body, Controller, Param, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { PassageService } from './passage.service.js';
 import { ReportUploadService } from './report-upload.service.js';
@@ -48,13 +48,13 @@ export class CountryReportController {
 
   /** Returns a report's publisher, date and status. */
   @Read('country-reports/:reportId', { right: 'country.read', answer: ReportView })
-  async read(@CurrentCaller() caller: Caller, @Param('reportId', UuidPipe) reportId: string): Promise<ReportView> {
+  async read(@CurrentCaller() caller: Caller, @UuidParam('reportId') reportId: string): Promise<ReportView> {
     return reportView(await this.reports.read(caller, reportId));
   }
 
   /** Returns a passage with its neighbours, also if its report is replaced or withdrawn. */
   @Read('country-reports/passages/:passageId', { right: 'country.read', answer: PassageInContextView })
-  passage(@CurrentCaller() caller: Caller, @Param('passageId', UuidPipe) passageId: string): Promise<PassageInContextView> {
+  passage(@CurrentCaller() caller: Caller, @UuidParam('passageId') passageId: string): Promise<PassageInContextView> {
     return this.passages.inContext(caller, passageId);
   }
 
@@ -67,7 +67,7 @@ export class CountryReportController {
   })
   withdraw(
     @CurrentCaller() caller: Caller,
-    @Param('reportId', UuidPipe) reportId: string,
+    @UuidParam('reportId') reportId: string,
     @Body() { reason }: ReportWithdrawalDto,
   ): Promise<ReportView> {
     return this.reports.withdraw(caller, reportId, reason);
@@ -82,7 +82,7 @@ export class CountryReportController {
   })
   async keepInUse(
     @CurrentCaller() caller: Caller,
-    @Param('reportId', UuidPipe) reportId: string,
+    @UuidParam('reportId') reportId: string,
     @Body() { keptInUse }: KeptInUseDto,
   ): Promise<ReportView> {
     return reportView(await this.reports.keepInUse(caller, reportId, keptInUse));

@@ -1,7 +1,7 @@
-import { Body, Controller, Headers, Param, Query } from '@nestjs/common';
+import { Body, Controller, Headers, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { parseFileName } from '../../documents/evidence-file/file-kind.js';
 import { ApiUpload } from '../../documents/evidence-file/file-routes.decorator.js';
@@ -34,7 +34,7 @@ export class EnquiryInboxController {
   @Read(':enquiryId', { right: 'enquiry.answer', answer: PartnerEnquiryView, problems: ['request-over', 'standing-unknown'] })
   read(
     @CurrentCaller() caller: Caller,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
+    @UuidParam('enquiryId') enquiryId: string,
     @Query() query: EnquiryLanguageQuery,
   ): Promise<PartnerEnquiryView> {
     return this.partners.read(caller, enquiryId, query.language ?? 'en');
@@ -48,7 +48,7 @@ export class EnquiryInboxController {
   })
   answer(
     @CurrentCaller() caller: Caller,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
+    @UuidParam('enquiryId') enquiryId: string,
     @Body() dto: EnquiryAnswerDto,
   ): Promise<EnquiryResultView> {
     return this.partners.answer(caller, enquiryId, dto);
@@ -59,7 +59,7 @@ export class EnquiryInboxController {
   @ApiUpload('request-over', EnquiryResultView)
   upload(
     @CurrentCaller() caller: Caller,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
+    @UuidParam('enquiryId') enquiryId: string,
     @Headers('content-disposition') named: string | undefined,
     @Body() file: unknown,
   ): Promise<EnquiryResultView> {

@@ -1,8 +1,8 @@
-import { Body, Controller, Param, Query, Res } from '@nestjs/common';
+import { Body, Controller, Query, Res } from '@nestjs/common';
 import type { StreamableFile } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import type { FastifyReply } from 'fastify';
 import { ApiDownload, download } from '../../documents/evidence-file/file-routes.decorator.js';
@@ -23,31 +23,19 @@ export class EnquiryController {
 
   /** Gives the partners that may be asked, the standard questions, and what else the partner will read. */
   @Read('form', { right: 'enquiry.ask', answer: EnquiryFormView, problems: ['standing-unknown'] })
-  form(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Query() query: EnquiryLanguageQuery,
-  ): Promise<EnquiryFormView> {
+  form(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() query: EnquiryLanguageQuery): Promise<EnquiryFormView> {
     return this.asking.form(caller, caseRef, query.language ?? 'en');
   }
 
   /** Asks a vetted partner at the destination. Without `consent`, a text that identifies a person is refused (`names-person`). */
   @Action('', { right: 'enquiry.ask', answer: EnquiryResultView, problems: [...SENDING_PROBLEMS, 'standing-unknown'] })
-  ask(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: AskEnquiryDto,
-  ): Promise<EnquiryResultView> {
+  ask(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: AskEnquiryDto): Promise<EnquiryResultView> {
     return this.asking.ask(caller, caseRef, dto);
   }
 
   /** Lists the case's enquiries, each with its whole exchange. Monitors get no written text. */
   @Read('', { right: 'enquiry.read', answer: EnquiriesView })
-  async list(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Query() query: EnquiryLanguageQuery,
-  ): Promise<EnquiriesView> {
+  async list(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() query: EnquiryLanguageQuery): Promise<EnquiriesView> {
     return { items: await this.reading.list(caller, caseRef, query.language ?? 'en') };
   }
 
@@ -55,8 +43,8 @@ export class EnquiryController {
   @Action(':enquiryId/replies', { right: 'enquiry.ask', answer: EnquiryResultView, problems: [...SENDING_PROBLEMS, 'request-over'] })
   reply(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('enquiryId') enquiryId: string,
     @Body() dto: EnquiryReplyDto,
   ): Promise<EnquiryResultView> {
     return this.asking.reply(caller, { caseRef, enquiryId }, dto.text);
@@ -71,8 +59,8 @@ export class EnquiryController {
   })
   remind(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('enquiryId') enquiryId: string,
   ): Promise<EnquiryResultView> {
     return this.asking.remind(caller, { caseRef, enquiryId });
   }
@@ -84,11 +72,7 @@ export class EnquiryController {
     answer: EnquiryResultView,
     problems: ['not-submitted', 'case-ended', 'request-over'],
   })
-  end(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
-  ): Promise<EnquiryResultView> {
+  end(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @UuidParam('enquiryId') enquiryId: string): Promise<EnquiryResultView> {
     return this.asking.end(caller, { caseRef, enquiryId });
   }
 
@@ -97,9 +81,9 @@ export class EnquiryController {
   @ApiDownload()
   async file(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('enquiryId', UuidPipe) enquiryId: string,
-    @Param('fileId', UuidPipe) fileId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('enquiryId') enquiryId: string,
+    @UuidParam('fileId') fileId: string,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
     return download(reply, await this.reading.file(caller, { caseRef, enquiryId }, fileId));

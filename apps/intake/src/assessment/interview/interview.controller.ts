@@ -1,7 +1,7 @@
-import { Body, Controller, Header, Param } from '@nestjs/common';
+import { Body, Controller, Header } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { InterviewFiling } from './interview-filing.service.js';
 import type { InterviewFiled } from './interview-filing.service.js';
@@ -19,7 +19,7 @@ export class InterviewController {
   /** Returns the counsellor's interview, with the person's own words. */
   @Read('', { right: 'return.interview', answer: InterviewView, problems: ['identity-unreadable'] })
   @Header('cache-control', 'no-store')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<InterviewView> {
+  read(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<InterviewView> {
     return this.reading.read(caller, caseRef);
   }
 
@@ -33,7 +33,7 @@ export class InterviewController {
     answer: FiledInterviewDto,
     problems: ['not-submitted', 'case-ended', 'too-much-evidence', 'word-of-the-person'],
   })
-  file(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: InterviewDto): Promise<InterviewFiled> {
+  file(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: InterviewDto): Promise<InterviewFiled> {
     return this.filing.fileRequest(caller, caseRef, dto);
   }
 }

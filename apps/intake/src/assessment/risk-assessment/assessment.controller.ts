@@ -2,7 +2,7 @@ import { Body, Controller, Header, Param } from '@nestjs/common';
 import { ApiParam } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { AssessmentDraftService } from './assessment-draft.service.js';
 import { AssessmentSigningService } from './assessment-signing.service.js';
@@ -28,7 +28,7 @@ export class AssessmentController {
   /** Returns the signed risk assessment, the form's parts and what is still required. An assessor also gets the draft. */
   @Read('', { right: 'return.read-assessment', answer: AssessmentView, problems: ['not-submitted', 'identity-unreadable'] })
   @Header('cache-control', 'no-store')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<AssessmentView> {
+  read(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<AssessmentView> {
     return this.views.read(caller, caseRef);
   }
 
@@ -38,7 +38,7 @@ export class AssessmentController {
   @ApiParam({ name: 'version', type: 'integer', example: 1 })
   readVersion(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Param('version') version: string,
   ): Promise<SignedAssessmentView> {
     return this.views.readVersion(caller, caseRef, Number(version));
@@ -55,7 +55,7 @@ export class AssessmentController {
   @ApiParam({ name: 'partId', example: 'account' })
   savePart(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Param('partId') partId: string,
     @Body() dto: AssessmentPartDto,
   ): Promise<DraftPartView> {
@@ -78,7 +78,7 @@ export class AssessmentController {
   })
   sign(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: AssessmentSignatureDto,
   ): Promise<AssessmentSignedView> {

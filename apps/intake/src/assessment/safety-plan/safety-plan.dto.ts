@@ -1,9 +1,9 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { EVIDENCE_OUTCOMES, SERVICE_CODES } from '@safeguard/contracts';
 import type { EvidenceOutcome, ServiceCode } from '@safeguard/contracts';
-import { Flag, OneOf, OPTIONAL, Text } from '@safeguard/platform';
-import { Transform, Type } from 'class-transformer';
-import { ArrayMaxSize, ArrayNotEmpty, IsArray, IsIn, IsOptional, ValidateNested } from 'class-validator';
+import { Flag, OneOf, OPTIONAL, Parts, Text } from '@safeguard/platform';
+import { Transform } from 'class-transformer';
+import { ArrayNotEmpty, IsIn, IsOptional } from 'class-validator';
 import { RISKS } from '../../person/facts/reported-risks.js';
 import { MEASURE_DEADLINES, MEASURE_TAKERS } from '../../vault/identity-vault/encrypted-values.js';
 import type { SafetyMeasure } from '../../vault/identity-vault/encrypted-values.js';
@@ -30,12 +30,8 @@ export class SafetyPlanDto {
   @OneOf(EVIDENCE_OUTCOMES) outcome!: EvidenceOutcome;
 
   /** A favourable plan has at least one for each reported risk. */
-  @ApiProperty({ type: [SafetyMeasureDto], maxItems: 40 })
-  @IsArray()
+  @Parts(SafetyMeasureDto, 40)
   @ArrayNotEmpty()
-  @ArrayMaxSize(40)
-  @ValidateNested({ each: true })
-  @Type(() => SafetyMeasureDto)
   measures!: SafetyMeasureDto[];
 }
 

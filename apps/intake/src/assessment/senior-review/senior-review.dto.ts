@@ -1,9 +1,9 @@
 import { ApiProperty } from '@nestjs/swagger';
 import { EVIDENCE_OUTCOMES, isSafeguardCode } from '@safeguard/contracts';
 import type { EvidenceOutcome } from '@safeguard/contracts';
-import { OneOf, Text } from '@safeguard/platform';
-import { Transform, Type } from 'class-transformer';
-import { ArrayMaxSize, ArrayNotEmpty, ArrayUnique, IsArray, ValidateBy, ValidateNested } from 'class-validator';
+import { OneOf, Parts, Text } from '@safeguard/platform';
+import { Transform } from 'class-transformer';
+import { ArrayNotEmpty, ArrayUnique, ValidateBy } from 'class-validator';
 import { trimmed } from '../trimmed.js';
 
 const IS_SAFEGUARD = { validate: isSafeguardCode, defaultMessage: () => 'must be the code of a safeguard, such as SG-10' };
@@ -23,13 +23,9 @@ export class SeniorReviewDto {
   @OneOf(EVIDENCE_OUTCOMES) outcome!: EvidenceOutcome;
 
   /** The safeguards that the review answers. On a forced return, each needs its own reasons. */
-  @ApiProperty({ type: [SafeguardReasonsDto], maxItems: 20 })
-  @IsArray()
+  @Parts(SafeguardReasonsDto, 20)
   @ArrayNotEmpty()
-  @ArrayMaxSize(20)
   @ArrayUnique((answer?: SafeguardReasonsDto | null) => answer?.safeguard)
-  @ValidateNested({ each: true })
-  @Type(() => SafeguardReasonsDto)
   answers!: SafeguardReasonsDto[];
 }
 

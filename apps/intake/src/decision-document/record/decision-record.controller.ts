@@ -1,9 +1,9 @@
-import { Controller, Header, Param, Query, StreamableFile } from '@nestjs/common';
+import { Controller, Header, Query, StreamableFile } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { caseNumberOf } from '@safeguard/contracts';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { writeZip } from '@safeguard/uploads';
 import { CompleteDecisionView, DecisionRecordQuery } from './decision-record.dto.js';
@@ -15,7 +15,7 @@ export class DecisionRecordController {
 
   /** Lists the approvals and refusals that have a decision document and record, newest first. */
   @Read('decision-records', { right: 'return.decision-document', answer: [CompleteDecisionView] })
-  list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<CompleteDecisionView[]> {
+  list(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<CompleteDecisionView[]> {
     return this.records.list(caller, caseRef);
   }
 
@@ -32,7 +32,7 @@ export class DecisionRecordController {
   @ApiOkResponse({ description: 'The decision record', schema: { type: 'string', format: 'binary' } })
   async download(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() query: DecisionRecordQuery,
   ): Promise<StreamableFile> {
     const files = await this.records.of(caller, caseRef, query);

@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { CounsellingOrganisationDto, CounsellingOrganisationsView, CounsellingOrganisationView } from './counselling-organisation.dto.js';
 import { CounsellingOrganisations } from './counselling-organisation.service.js';
@@ -24,7 +24,7 @@ export class CounsellingOrganisationController {
 
   /** Removes a counselling organisation from the list. Its open links stop working. */
   @Action(':organisationId', { method: 'delete', right: 'counselling-organisation.write', status: 204 })
-  remove(@CurrentCaller() caller: Caller, @Param('organisationId', UuidPipe) organisationId: string): Promise<void> {
+  remove(@CurrentCaller() caller: Caller, @UuidParam('organisationId') organisationId: string): Promise<void> {
     return this.organisations.remove(caller, organisationId);
   }
 }

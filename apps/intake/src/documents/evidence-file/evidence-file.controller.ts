@@ -1,9 +1,9 @@
-import { Body, Controller, Header, Headers, Param, Query, Res } from '@nestjs/common';
+import { Body, Controller, Header, Headers, Query, Res } from '@nestjs/common';
 import type { StreamableFile } from '@nestjs/common';
 import { ApiOkResponse } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import type { FastifyReply } from 'fastify';
 import { AttachmentsDto, FileListDto, FileListQuery, FileQuery, UploadQuery } from './evidence-file.dto.js';
@@ -25,7 +25,7 @@ export class EvidenceFileController {
   @ApiUpload('case-ended')
   upload(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Headers('content-disposition') named: string | undefined,
     @Query() query: UploadQuery,
     @Body() file: unknown,
@@ -40,7 +40,7 @@ export class EvidenceFileController {
     type: FileListDto,
     description: "The case's files, oldest first. Names are shown only for files from the caller's side",
   })
-  list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Query() query: FileListQuery): Promise<FileListDto> {
+  list(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() query: FileListQuery): Promise<FileListDto> {
     return this.files.list(caller, caseRef, query.cursor ?? null);
   }
 
@@ -52,8 +52,8 @@ export class EvidenceFileController {
   @ApiDownload('not-consented')
   async read(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('fileId', UuidPipe) fileId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('fileId') fileId: string,
     @Query() query: FileQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
@@ -68,8 +68,8 @@ export class EvidenceFileController {
   @ApiOkResponse({ description: 'fileId, and the number of cases it was attached to' })
   attach(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('fileId', UuidPipe) fileId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('fileId') fileId: string,
     @Body() dto: AttachmentsDto,
   ): Promise<{ readonly fileId: string; readonly cases: number }> {
     const to = dto.cases.map(({ caseRef: of, evidenceIds }) => ({ caseRef: of, evidenceIds: evidenceIds ?? [] }));

@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional, PartialType } from '@nestjs/swagger';
-import { Flag, OPTIONAL, Uuid } from '@safeguard/platform';
-import { Transform, Type } from 'class-transformer';
-import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsIn, IsOptional, IsUUID, ValidateNested } from 'class-validator';
+import { OPTIONAL, Parts, QueryFlag, Uuid } from '@safeguard/platform';
+import { Transform } from 'class-transformer';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsOptional, IsUUID } from 'class-validator';
 import { IdentityQuery } from '../../registration/create/planned-return.dto.js';
 
 const listed = ({ value }: { value: unknown }): unknown => (typeof value === 'string' ? value.split(',') : value);
@@ -25,9 +25,7 @@ export class FileListQuery {
 
 export class FileQuery extends IdentityQuery {
   /** Displays the file in the browser instead of saving it, if its type allows that (PDF, JPEG, PNG, WebP). */
-  @Flag({ optional: true, default: false })
-  @Transform(({ value }: { value: unknown }) => (value === 'true' ? true : value === 'false' ? false : value))
-  show?: boolean;
+  @QueryFlag({ default: false }) show?: boolean;
 }
 
 /** On a referral the purpose may be left out. */
@@ -47,13 +45,8 @@ export class AttachmentDto {
 }
 
 export class AttachmentsDto {
-  @ApiProperty({ type: [AttachmentDto], minItems: 1, maxItems: 200 })
-  @IsArray()
-  @ArrayMinSize(1)
-  @ArrayMaxSize(200)
+  @Parts(AttachmentDto, 200, { minItems: 1 })
   @ArrayUnique(({ caseRef }: AttachmentDto) => caseRef)
-  @ValidateNested({ each: true })
-  @Type(() => AttachmentDto)
   cases!: AttachmentDto[];
 }
 

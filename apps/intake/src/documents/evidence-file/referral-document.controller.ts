@@ -1,8 +1,8 @@
-import { Body, Controller, Header, Headers, Param, Query, Res } from '@nestjs/common';
+import { Body, Controller, Header, Headers, Query, Res } from '@nestjs/common';
 import type { StreamableFile } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import type { FastifyReply } from 'fastify';
 import { ReferralId } from '../../referral/referral-route.decorator.js';
@@ -41,7 +41,7 @@ export class ReferralDocumentController {
   async read(
     @CurrentCaller() caller: Caller,
     @ReferralId() referralId: string,
-    @Param('fileId', UuidPipe) fileId: string,
+    @UuidParam('fileId') fileId: string,
     @Query() { purpose, show }: ReferralFileQuery,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {

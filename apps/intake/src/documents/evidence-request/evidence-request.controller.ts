@@ -1,8 +1,8 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { ApiOkResponse } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { AskedEvidenceDto, AskEvidenceDto, EvidenceRequestsView } from './evidence-request.dto.js';
 import { EvidenceRequestList } from './evidence-request-list.service.js';
@@ -22,17 +22,13 @@ export class EvidenceRequestController {
     answer: AskedEvidenceDto,
     problems: ['not-submitted', 'case-ended', 'origin-not-consented', 'asylum-open', 'standing-unknown'],
   })
-  ask(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: AskEvidenceDto,
-  ): Promise<AskedEvidenceDto> {
+  ask(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: AskEvidenceDto): Promise<AskedEvidenceDto> {
     return this.requests.ask(caller, caseRef, dto);
   }
 
   /** Lists the evidence requests with their status, newest first. */
   @Read('', { right: 'return.read', answer: EvidenceRequestsView })
-  list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<EvidenceRequestsView> {
+  list(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<EvidenceRequestsView> {
     return this.requestList.list(caller, caseRef);
   }
 
@@ -45,8 +41,8 @@ export class EvidenceRequestController {
   })
   remind(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('requestId', UuidPipe) requestId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('requestId') requestId: string,
   ): Promise<AskedEvidenceDto> {
     return this.requests.remind(caller, caseRef, requestId);
   }
@@ -56,8 +52,8 @@ export class EvidenceRequestController {
   @ApiOkResponse({ description: 'requestId' })
   end(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('requestId', UuidPipe) requestId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('requestId') requestId: string,
   ): Promise<{ readonly requestId: string }> {
     return this.requests.end(caller, caseRef, requestId);
   }

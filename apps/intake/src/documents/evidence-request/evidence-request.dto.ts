@@ -1,7 +1,6 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { OneOf, OPTIONAL, Pattern, SomeOf, Text, Uuid } from '@safeguard/platform';
-import { Type } from 'class-transformer';
-import { ArrayMaxSize, ArrayUnique, IsArray, IsISO8601, IsOptional, IsString, Length, Matches, ValidateNested } from 'class-validator';
+import { ApiProperty } from '@nestjs/swagger';
+import { OneOf, OPTIONAL, Parts, Pattern, SomeOf, Text, Uuid } from '@safeguard/platform';
+import { ArrayUnique, IsISO8601, Length, Matches } from 'class-validator';
 import { IsMailAddress, LINKED_KINDS, LINKED_ROLES } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 import { LANGUAGES } from '@safeguard/pages';
@@ -15,9 +14,7 @@ export class ConcernedPersonDto {
   /**
    * A label by which the issuer recognises the person, such as their own file number or an appointment date. Give no more than they need.
    */
-  @ApiProperty({ minLength: 2, maxLength: 80 })
-  @IsString()
-  @Length(2, 80)
+  @Text(80, { minLength: 2 })
   @Matches(/^[^\p{Cc}\u202A-\u202E\u2066-\u2069]*$/u)
   label!: string;
 }
@@ -40,13 +37,8 @@ export class AskEvidenceDto {
   /** The directory partner that is asked, for the role `partner`. It becomes the record's `issuer.partnerId`. */
   @Uuid(OPTIONAL) partnerId?: string;
 
-  @ApiPropertyOptional({ type: [ConcernedPersonDto], maxItems: 10 })
-  @IsOptional()
-  @IsArray()
-  @ArrayMaxSize(10)
+  @Parts(ConcernedPersonDto, 10, OPTIONAL)
   @ArrayUnique(({ personRef }: ConcernedPersonDto) => personRef)
-  @ValidateNested({ each: true })
-  @Type(() => ConcernedPersonDto)
   persons?: ConcernedPersonDto[];
 
   /** Words by which the issuer recognises their client, such as a first name and an appointment. Only the linked page shows them. */

@@ -1,8 +1,8 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { ApiAcceptedResponse } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, HoldGroundsView, LegalHoldDto, LegalHoldView } from './erasure.dto.js';
 import { ErasureRequestService } from './erasure-request.service.js';
@@ -26,7 +26,7 @@ export class ErasureController {
   @ApiAcceptedResponse({ description: 'erasureId' })
   request(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Body() dto: ErasureRequestDto,
   ): Promise<{ readonly erasureId: string }> {
     return this.erasures.request(caller, caseRef, dto);
@@ -34,7 +34,7 @@ export class ErasureController {
 
   /** Returns whether the case is under a legal hold, and on which grounds. */
   @Read('returns/:caseRef/legal-hold', { right: 'erasure.hold', answer: HoldGroundsView })
-  legalHold(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<HoldGroundsView> {
+  legalHold(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<HoldGroundsView> {
     return this.erasures.legalHold(caller, caseRef);
   }
 
@@ -48,17 +48,13 @@ export class ErasureController {
     answer: LegalHoldView,
     problems: ['not-submitted', 'already-erased', 'revision-changed', 'revision-required'],
   })
-  setLegalHold(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: LegalHoldDto,
-  ): Promise<LegalHoldView> {
+  setLegalHold(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: LegalHoldDto): Promise<LegalHoldView> {
     return this.erasures.setLegalHold(caller, caseRef, dto);
   }
 
   /** Confirms that an erasure was carried out, including in the key store's backups. */
   @Action('erasures/:erasureId/confirmation', { right: 'erasure.confirm', status: 200, answer: ErasureView, problems: ['not-erased'] })
-  confirm(@CurrentCaller() caller: Caller, @Param('erasureId', UuidPipe) erasureId: string): Promise<ErasureView> {
+  confirm(@CurrentCaller() caller: Caller, @UuidParam('erasureId') erasureId: string): Promise<ErasureView> {
     return this.erasures.confirm(caller, erasureId);
   }
 }

@@ -1,6 +1,5 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { Flag, OPTIONAL, PageQuery, Reasons, Text, Uuid } from '@safeguard/platform';
-import { ArrayMaxSize, IsArray, IsIn, IsOptional } from 'class-validator';
+import { ApiProperty } from '@nestjs/swagger';
+import { Flag, OPTIONAL, PageQuery, Reasons, SomeOf, Text, Uuid } from '@safeguard/platform';
 
 const HOLDS = ['claim', 'proceeding', 'objection', 'danger', 'missing', 'other-file', 'unpaid-claim', 'legal'];
 
@@ -15,12 +14,7 @@ export class ErasureRequestDto {
   /** Erases only this person and leaves the others unchanged. Erasing the last person erases the whole case. */
   @Uuid(OPTIONAL) personRef?: string;
   /** The retention holds to override. List all the `holds` that the `file-held` problem names. */
-  @ApiPropertyOptional({ enum: HOLDS, isArray: true, maxItems: HOLDS.length })
-  @IsOptional()
-  @IsArray()
-  @ArrayMaxSize(HOLDS.length)
-  @IsIn(HOLDS, { each: true })
-  despite?: string[];
+  @SomeOf(HOLDS, { optional: true, repeats: true, maxItems: HOLDS.length }) despite?: string[];
 }
 
 export class LegalHoldView {

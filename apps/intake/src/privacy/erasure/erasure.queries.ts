@@ -3,6 +3,7 @@ import type { LeftOfCase } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { EncryptedText } from '../../vault/identity-vault/encrypted-values.js';
+import type { ErasureView } from './erasure.dto.js';
 
 export interface PendingErasure {
   readonly erasureId: string;
@@ -13,20 +14,6 @@ export interface PendingErasure {
   readonly organisation: string;
   /** The persons whose keys are destroyed, ordered by reference: one person, or everybody if the whole case is erased. */
   readonly persons: readonly string[];
-}
-
-export interface ErasureOnRecord {
-  readonly erasureId: string;
-  readonly caseRef: string;
-  readonly part: string;
-  readonly personRef: string | null;
-  readonly cause: string;
-  readonly askedAt: Date;
-  readonly commitment: string | null;
-  readonly keyDestroyedAt: Date | null;
-  readonly isKeyBack: boolean;
-  readonly confirmedBy: string | null;
-  readonly confirmedAt: Date | null;
 }
 
 const planned = async (tx: Tx, calls: string, parameters: readonly unknown[]): Promise<number> =>
@@ -185,8 +172,8 @@ const VIEW = `e.erasure_id AS "erasureId", p.case_ref AS "caseRef", e.part, e.pe
   CASE WHEN NOT e.is_key_back THEN e.key_destroyed_at END AS "keyDestroyedAt", e.is_key_back AS "isKeyBack",
   e.confirmed_by AS "confirmedBy", e.confirmed_at AS "confirmedAt"`;
 
-export function listErasures(tx: Tx, organisation: string, before: Position | undefined, limit: number): Promise<ErasureOnRecord[]> {
-  return tx.query<ErasureOnRecord[]>(
+export function listErasures(tx: Tx, organisation: string, before: Position | undefined, limit: number): Promise<ErasureView[]> {
+  return tx.query<ErasureView[]>(
     `SELECT ${VIEW} FROM erasure e JOIN planned_return p USING (return_id)
       WHERE p.organisation = $1 AND ($2::timestamptz IS NULL OR (e.asked_at, e.erasure_id) < ($2, $3::uuid))
       ORDER BY e.asked_at DESC, e.erasure_id DESC LIMIT $4`,
@@ -194,13 +181,13 @@ export function listErasures(tx: Tx, organisation: string, before: Position | un
   );
 }
 
-export async function confirmErasure(tx: Tx, erasureId: string, userId: string, at: Date): Promise<ErasureOnRecord | undefined> {
+export async function confirmErasure(tx: Tx, erasureId: string, userId: string, at: Date): Promise<ErasureView | undefined> {
   await tx.query(
     `UPDATE erasure SET confirmed_by = $2, confirmed_at = $3
       WHERE erasure_id = $1 AND key_destroyed_at IS NOT NULL AND NOT is_key_back AND confirmed_at IS NULL`,
     [erasureId, userId, at],
   );
-  const rows = await tx.query<ErasureOnRecord[]>(
+  const rows = await tx.query<ErasureView[]>(
     `SELECT ${VIEW} FROM erasure e JOIN planned_return p USING (return_id) WHERE e.erasure_id = $1`,
     [erasureId],
   );

@@ -7,7 +7,7 @@ export class IdentityAccessQuery extends PageQuery {
   /** Filters the list to this action. If omitted, all actions are listed. */
   @OneOf(PERSONAL_ACTS, OPTIONAL) action?: PersonalAct;
 }
-class IdentityAccessView {
+export class IdentityAccessView {
   /** The number of the audit log entry that proves the access. */
   @ApiProperty() entry!: string;
   @ApiProperty({ type: Date }) at!: Date;

@@ -1,10 +1,10 @@
 import { Read } from '@safeguard/routes';
 import { Readable } from 'node:stream';
-import { Controller, Header, Param, Query, StreamableFile } from '@nestjs/common';
+import { Controller, Header, Query, StreamableFile } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { portableExport } from './portable-export.js';
 import { readableExport } from './readable-export.js';
 import { FileToCompare, ReadableExportQuery, SubjectExportQuery } from './subject-export.dto.js';
@@ -25,7 +25,7 @@ export class SubjectExportController {
    */
   @Read('others', { right: 'person.export', answer: [FileToCompare], problems: ['identity-unreadable'] })
   @Header('cache-control', 'no-store')
-  others(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<FileToCompare[]> {
+  others(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<FileToCompare[]> {
     return this.exports.casesToCompare(caller, caseRef);
   }
 
@@ -33,11 +33,7 @@ export class SubjectExportController {
   @Read('', { right: 'person.export', problems: ['identity-unreadable', 'revision-changed'] })
   @Header('cache-control', 'no-store')
   @ApiOkResponse({ description: 'exportedAt, files' })
-  async portable(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Query() asked: SubjectExportQuery,
-  ): Promise<StreamableFile> {
+  async portable(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() asked: SubjectExportQuery): Promise<StreamableFile> {
     return streamed(portableExport(await this.exports.export(caller, caseRef, asked)), 'application/json; charset=utf-8');
   }
 
@@ -49,7 +45,7 @@ export class SubjectExportController {
   @ApiOkResponse({ description: 'A page without scripts', schema: { type: 'string' } })
   async readable(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() { language, ...asked }: ReadableExportQuery,
   ): Promise<StreamableFile> {
     return streamed(readableExport(await this.exports.export(caller, caseRef, asked), language), 'text/html; charset=utf-8');
@@ -64,7 +60,7 @@ export class SubjectExportController {
   @ApiOkResponse({ description: 'The documents, record.json and record.html', schema: { type: 'string', format: 'binary' } })
   async archive(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() { language, ...asked }: ReadableExportQuery,
   ): Promise<StreamableFile> {
     const files = await this.exports.archive(caller, caseRef, asked, language);

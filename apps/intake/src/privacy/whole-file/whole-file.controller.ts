@@ -1,10 +1,10 @@
 import { Readable } from 'node:stream';
-import { Controller, Header, Param, Query, StreamableFile } from '@nestjs/common';
+import { Controller, Header, Query, StreamableFile } from '@nestjs/common';
 import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { caseNumberOf } from '@safeguard/contracts';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { zipArchive } from '../subject-export/zip-archive.js';
 import { WholeFileQuery } from './whole-file.dto.js';
@@ -24,7 +24,7 @@ export class WholeFileController {
   @ApiOkResponse({ description: 'index.html, the decisions and the documents', schema: { type: 'string', format: 'binary' } })
   async download(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() { language = 'en' }: WholeFileQuery,
   ): Promise<StreamableFile> {
     const archive = zipArchive(await this.files.archive(caller, caseRef, language));

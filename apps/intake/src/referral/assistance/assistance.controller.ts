@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { ReferralReasonsDto } from '../fields.dto.js';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
@@ -31,7 +31,7 @@ export class AssistanceController {
   end(
     @CurrentCaller() caller: Caller,
     @ReferralId() referralId: string,
-    @Param('assistanceId', UuidPipe) assistanceId: string,
+    @UuidParam('assistanceId') assistanceId: string,
     @Body() { reasons }: ReferralReasonsDto,
   ): Promise<ReferralAnswer> {
     return this.assistance.end(caller, referralId, assistanceId, reasons);
@@ -58,7 +58,7 @@ export class AssistanceController {
     answer: AssistedPersonView,
     problems: ['consent-missing', 'identity-unreadable'],
   })
-  contact(@CurrentCaller() caller: Caller, @Param('assistanceId', UuidPipe) assistanceId: string): Promise<AssistedPersonView> {
+  contact(@CurrentCaller() caller: Caller, @UuidParam('assistanceId') assistanceId: string): Promise<AssistedPersonView> {
     return this.assistance.contact(caller, assistanceId);
   }
 }

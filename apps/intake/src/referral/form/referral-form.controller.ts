@@ -1,7 +1,7 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { ReferralId } from '../referral-route.decorator.js';
 import { ReferralDrafts } from './referral-drafts.service.js';
@@ -19,7 +19,7 @@ import {
 } from './referral-form.dto.js';
 import { ReferralIntake } from './referral-intake.service.js';
 
-const DraftId = (): ParameterDecorator => Param('draftId', UuidPipe);
+const DraftId = (): ParameterDecorator => UuidParam('draftId');
 
 @Controller('api')
 export class ReferralFormController {

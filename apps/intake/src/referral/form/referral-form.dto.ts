@@ -21,10 +21,10 @@ import {
   Part,
   Parts,
   Pattern,
+  QueryFlag,
   Region,
   SomeOf,
   Text,
-  TrueOrFalse,
   Uuid,
   WholeNumber,
 } from '@safeguard/platform';
@@ -169,7 +169,7 @@ export class ReferralReceiptView {
 }
 
 export class ReferralReceiptQuery extends PageQuery {
-  @TrueOrFalse() @Flag({ optional: true, description: 'Adds the names on your forms, and logs an access to each' }) names?: boolean;
+  @QueryFlag({ description: 'Adds the names on your forms, and logs an access to each' }) names?: boolean;
 }
 
 export class ReferralReceiptListView {

@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
 import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
@@ -28,8 +28,8 @@ import { JusticeService } from './justice.service.js';
 const JUSTICE = 'referral.justice';
 const CLAIM_PROBLEMS = ['claim-state'];
 
-const OffenceId = (): ParameterDecorator => Param('offenceId', UuidPipe);
-const ClaimId = (): ParameterDecorator => Param('claimId', UuidPipe);
+const OffenceId = (): ParameterDecorator => UuidParam('offenceId');
+const ClaimId = (): ParameterDecorator => UuidParam('claimId');
 
 type Answer = Promise<ReferralAnswer>;
 

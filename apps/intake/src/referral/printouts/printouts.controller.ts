@@ -1,8 +1,8 @@
-import { Controller, Header, Param, Query } from '@nestjs/common';
+import { Controller, Header, Query } from '@nestjs/common';
 import { ApiProduces } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { ReferralId } from '../referral-route.decorator.js';
 import { PrintoutLanguageListView, PrintoutQuery, PrintoutView } from './printout.dto.js';
@@ -41,7 +41,7 @@ export class PrintoutsController {
   decisionLetter(
     @CurrentCaller() caller: Caller,
     @ReferralId() referralId: string,
-    @Param('recordId', UuidPipe) recordId: string,
+    @UuidParam('recordId') recordId: string,
     @Query() { language }: PrintoutQuery,
   ): Promise<PrintoutView> {
     return this.printouts.decisionLetter(caller, referralId, recordId, language);

@@ -13,7 +13,7 @@ import {
   URGENCIES,
 } from '@safeguard/contracts';
 import type { ReferralState } from '@safeguard/contracts';
-import { Flag, OneOf, PageQuery, Text, TrueOrFalse } from '@safeguard/platform';
+import { OneOf, PageQuery, QueryFlag, Text } from '@safeguard/platform';
 import { RIGHTS } from '@safeguard/identity';
 import { AccountInRoleDto } from '../access/referral-access.dto.js';
 import { EmergencyBedView } from '../assistance/emergency-bed.dto.js';
@@ -42,7 +42,7 @@ const ANY_OBJECT = { type: 'object', additionalProperties: true } as const;
 
 export class ReferralQueueQuery extends PageQuery {
   @OneOf(REFERRAL_STATES, { optional: true, description: 'Without it, every referral that is not closed' }) state?: ReferralState;
-  @TrueOrFalse() @Flag({ optional: true, description: 'Adds names, and logs an access to each file. Monitors get none' }) names?: boolean;
+  @QueryFlag({ description: 'Adds names, and logs an access to each file. Monitors get none' }) names?: boolean;
 }
 
 export class ReferralSearchDto {

@@ -1,9 +1,9 @@
-import { applyDecorators, Body, Controller, HttpCode, Param, Post, Query } from '@nestjs/common';
+import { applyDecorators, Body, Controller, HttpCode, Post, Query } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiOkResponse } from '@nestjs/swagger';
 import { CurrentCaller, Public } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { SYSTEM } from '@safeguard/persistence';
-import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, PageQuery, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { PACKAGE_FILE, readEnvelope } from './envelope.loader.js';
 import { PackageInbox } from './package-inbox.service.js';
@@ -67,7 +67,7 @@ export class PackageInboxController {
     answer: OpenedPackageView,
     problems: ['package-state', 'package-sender-unknown'],
   })
-  read(@CurrentCaller() caller: Caller, @Param('inboxId', UuidPipe) inboxId: string): Promise<OpenedPackageView> {
+  read(@CurrentCaller() caller: Caller, @UuidParam('inboxId') inboxId: string): Promise<OpenedPackageView> {
     return this.inbox.read(caller, inboxId);
   }
 
@@ -79,7 +79,7 @@ export class PackageInboxController {
   })
   answer(
     @CurrentCaller() caller: Caller,
-    @Param('inboxId', UuidPipe) inboxId: string,
+    @UuidParam('inboxId') inboxId: string,
     @Body() { answer }: PackageAnswerDto,
   ): Promise<ReceivedPackageView> {
     return this.inbox.answer(caller, inboxId, answer);
@@ -93,7 +93,7 @@ export class PackageInboxController {
   })
   deliverAnswer(
     @CurrentCaller() caller: Caller,
-    @Param('inboxId', UuidPipe) inboxId: string,
+    @UuidParam('inboxId') inboxId: string,
     @Body() { channel }: PackageDeliveryDto,
   ): Promise<AnswerDeliveryView> {
     return this.inbox.deliverAnswer(caller, inboxId, channel);

@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
 import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
@@ -49,7 +49,7 @@ export class PackageController {
   deliver(
     @CurrentCaller() caller: Caller,
     @ReferralId() referralId: string,
-    @Param('packageId', UuidPipe) packageId: string,
+    @UuidParam('packageId') packageId: string,
     @Body() { channel }: PackageDeliveryDto,
   ): Promise<ReferralAnswer> {
     return this.packages.deliver(caller, referralId, packageId, channel);
@@ -60,7 +60,7 @@ export class PackageController {
   recordOutcome(
     @CurrentCaller() caller: Caller,
     @ReferralId() referralId: string,
-    @Param('packageId', UuidPipe) packageId: string,
+    @UuidParam('packageId') packageId: string,
     @Body() dto: PackageOutcomeDto,
   ): Promise<ReferralAnswer> {
     return this.packages.recordOutcome(caller, referralId, packageId, dto);

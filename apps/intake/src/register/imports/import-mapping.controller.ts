@@ -2,7 +2,7 @@ import { Body, Controller, Header, Headers, Param, Query, StreamableFile } from 
 import { ApiBody, ApiConsumes, ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { writeWorkbook, XLSX_TYPE } from '@safeguard/uploads';
 import { FileInspectionService } from './file-inspection.service.js';
@@ -83,7 +83,7 @@ export class ImportMappingController {
   refusedRows(
     @CurrentCaller() caller: Caller,
     @Headers('content-type') contentType: string,
-    @Param('jobId', UuidPipe) jobId: string,
+    @UuidParam('jobId') jobId: string,
     @Body() file: unknown,
   ): Promise<FileRowsView> {
     return this.inspections.refusedRows(caller, jobId, () => ({ file: fileIn(file), contentType }));

@@ -1,8 +1,8 @@
-import { Body, Controller, Headers, Param, Query } from '@nestjs/common';
+import { Body, Controller, Headers, Query } from '@nestjs/common';
 import { ApiAcceptedResponse, ApiBody, ApiConsumes } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IdempotencyKey, Problem, UuidPipe } from '@safeguard/platform';
+import { IdempotencyKey, Problem, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { Readable } from 'node:stream';
 import { jobView } from '../jobs/job-view.js';
@@ -63,7 +63,7 @@ export class ImportController {
 
   /** Returns the first accepted rows of a previewed file, so that the user can check how the columns were read. Empty for other jobs. */
   @Read('jobs/intake/:jobId/first-rows', { right: 'return.read-identity', answer: ReadRowsView, problems: ['identity-unreadable'] })
-  async firstRows(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string): Promise<ReadRowsView> {
+  async firstRows(@CurrentCaller() caller: Caller, @UuidParam('jobId') jobId: string): Promise<ReadRowsView> {
     return { items: await this.waiting.first(caller, jobId) };
   }
 
@@ -74,7 +74,7 @@ export class ImportController {
     problems: ['not-own-file', 'not-previewed', 'preview-outdated', 'rows-refused'],
   })
   @ApiAcceptedResponse({ type: JobDto, description: 'The job, being applied' })
-  async apply(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string, @Query() query: ApplicationQuery): Promise<JobDto> {
+  async apply(@CurrentCaller() caller: Caller, @UuidParam('jobId') jobId: string, @Query() query: ApplicationQuery): Promise<JobDto> {
     const job = await this.applications.begin(caller, jobId, query.allOrNothing === true);
     this.worker.start(caller, jobId);
     return jobView(job);

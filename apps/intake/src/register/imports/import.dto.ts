@@ -1,6 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 import type { Facts } from '@safeguard/contracts';
-import { Flag, OneOf, TrueOrFalse } from '@safeguard/platform';
+import { OneOf, QueryFlag } from '@safeguard/platform';
 import type { PersonInput } from '../../person/identity/read-persons.js';
 import { IMPORT_MODES } from '../jobs/job.js';
 import type { ImportMode } from '../jobs/job.js';
@@ -15,9 +15,7 @@ export class ImportQuery extends MappingQuery {
 
 export class ApplicationQuery {
   /** Applies nothing if any row is refused. */
-  @Flag({ optional: true, default: false })
-  @TrueOrFalse()
-  allOrNothing?: boolean;
+  @QueryFlag({ default: false }) allOrNothing?: boolean;
 }
 
 const RECORD = { type: 'object', additionalProperties: true } as const;

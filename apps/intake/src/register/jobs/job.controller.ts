@@ -1,9 +1,9 @@
-import { Controller, Param, Query } from '@nestjs/common';
+import { Controller, Query } from '@nestjs/common';
 import { ApiOkResponse } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { badCursor, decodeCursor, decodeId, readPage } from '@safeguard/persistence';
-import { JobsOverview, PageQuery, UuidPipe } from '@safeguard/platform';
+import { JobsOverview, PageQuery, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { JobDto, JobPageDto, RefusalPageDto } from './job.dto.js';
 import { JobStore } from './job-store.service.js';
@@ -34,18 +34,14 @@ export class JobController {
 
   /** Returns an import job's progress and result. */
   @Read(':jobId', { right: 'return.import', answer: JobDto })
-  async get(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string): Promise<JobDto> {
+  async get(@CurrentCaller() caller: Caller, @UuidParam('jobId') jobId: string): Promise<JobDto> {
     return jobView(await this.jobs.get(caller, jobId));
   }
 
   /** Lists every rejected cell with its row, column and rule. */
   @Read(':jobId/refusals', { right: 'return.import', problems: ['bad-cursor'] })
   @ApiOkResponse({ type: RefusalPageDto, description: 'Rejected rows, in row order' })
-  async refusals(
-    @CurrentCaller() caller: Caller,
-    @Param('jobId', UuidPipe) jobId: string,
-    @Query() query: PageQuery,
-  ): Promise<RefusalPageDto> {
+  async refusals(@CurrentCaller() caller: Caller, @UuidParam('jobId') jobId: string, @Query() query: PageQuery): Promise<RefusalPageDto> {
     const { items, next } = await readPage(query, {
       decode: decodeCell,
       rows: (after, limit) => this.jobs.refusals(caller, jobId, after ?? [0, -1], limit),
@@ -65,7 +61,7 @@ export class JobController {
 
   /** Cancels a job. Registered returns are kept, and waiting rows are deleted. */
   @Action(':jobId/cancellation', { right: 'return.import', status: 200, answer: JobDto, problems: ['job-ended'] })
-  async cancel(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string): Promise<JobDto> {
+  async cancel(@CurrentCaller() caller: Caller, @UuidParam('jobId') jobId: string): Promise<JobDto> {
     return jobView(await this.jobs.cancel(caller, jobId));
   }
 }

@@ -1,7 +1,7 @@
-import { Body, Controller, Header, Param, Query } from '@nestjs/common';
+import { Body, Controller, Header, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { ChangeDecisionService } from './change-decision.service.js';
 import { ChangeListService } from './change-list.service.js';
@@ -32,7 +32,7 @@ export class RegisterSyncController {
     problems: ['bad-cursor', 'identity-unreadable'],
   })
   @Header('cache-control', 'no-store')
-  jobCases(@CurrentCaller() caller: Caller, @Param('jobId', UuidPipe) jobId: string, @Query() query: JobCaseQuery): Promise<JobCasesView> {
+  jobCases(@CurrentCaller() caller: Caller, @UuidParam('jobId') jobId: string, @Query() query: JobCaseQuery): Promise<JobCasesView> {
     return this.lists.ofJob(caller, jobId, query);
   }
 

@@ -1,9 +1,9 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { ApiBody } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { KeptInOutage } from '@safeguard/messaging';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { CaseAnswerDto } from '../../case/act/case-answer.dto.js';
 import { AccessListView, AccountQuery, ElsewhereView, InvitationDto } from '../access/access.dto.js';
@@ -50,11 +50,7 @@ export class PersonController {
       },
     },
   })
-  consent(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: ConsentDto,
-  ): Promise<ConsentAnswerDto> {
+  consent(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: ConsentDto): Promise<ConsentAnswerDto> {
     return this.consents.record(caller, caseRef, dto);
   }
 
@@ -64,23 +60,19 @@ export class PersonController {
     answer: CaseAnswerDto,
     problems: ['not-submitted', 'separation-of-duties', 'too-many-let-in'],
   })
-  invite(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: InvitationDto): Promise<CaseAnswerDto> {
+  invite(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: InvitationDto): Promise<CaseAnswerDto> {
     return this.access.invite(caller, caseRef, dto);
   }
 
   /** Ends an invitation. Only a senior officer may end a representative's or guardian's invitation, and the monitor is then notified. */
   @Action('access/end', { right: 'return.end-access', status: 200, answer: CaseAnswerDto, problems: ['senior-required', 'human-decision'] })
-  endInvitation(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: InvitationDto,
-  ): Promise<CaseAnswerDto> {
+  endInvitation(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: InvitationDto): Promise<CaseAnswerDto> {
     return this.access.end(caller, caseRef, dto);
   }
 
   /** Lists the accounts that were invited to this case. */
   @Read('access', { right: 'return.read-access', answer: AccessListView })
-  invited(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<AccessListView> {
+  invited(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<AccessListView> {
     return this.access.list(caller, caseRef);
   }
   /**
@@ -88,11 +80,7 @@ export class PersonController {
    * authorities.
    */
   @Read('access/elsewhere', { right: 'return.read-access', answer: ElsewhereView })
-  async elsewhere(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Query() { userId }: AccountQuery,
-  ): Promise<ElsewhereView> {
+  async elsewhere(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() { userId }: AccountQuery): Promise<ElsewhereView> {
     return { isElsewhere: await this.access.isElsewhere(caller, caseRef, userId) };
   }
 }

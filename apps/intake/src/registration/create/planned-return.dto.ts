@@ -11,9 +11,9 @@ import {
   PROCEDURES,
 } from '@safeguard/contracts';
 import type { Language, Purpose, ReturnState } from '@safeguard/contracts';
-import { CommaSeparated, Country, Day, Flag, OneOf, OPTIONAL, Text, TrueOrFalse, Uuids, WholeNumber } from '@safeguard/platform';
+import { CommaSeparated, Country, Day, OneOf, OPTIONAL, QueryFlag, Text, Uuids, WholeNumber } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
-import { ArrayMaxSize, IsIn, IsOptional, IsString, Length, Matches, ValidateIf } from 'class-validator';
+import { ArrayMaxSize, IsIn, IsOptional, Matches, ValidateIf } from 'class-validator';
 import { QUEUES, REPORT_OUTCOMES, REPORT_TABLES } from './list-selections.js';
 import type { Queue, ReportOutcome, ReportTable } from './list-selections.js';
 
@@ -46,14 +46,10 @@ export class ListQuery {
   @OneOf(PROCEDURES, OPTIONAL) procedure?: (typeof PROCEDURES)[number];
 
   /** Whether the person or a companion is stated to be a child. */
-  @Flag(OPTIONAL)
-  @TrueOrFalse()
-  hasChild?: boolean;
+  @QueryFlag() hasChild?: boolean;
 
   /** Whether the case is open. A refused case is open until the person is notified and any referral for protection has an outcome. */
-  @Flag(OPTIONAL)
-  @TrueOrFalse()
-  isOpen?: boolean;
+  @QueryFlag() isOpen?: boolean;
 
   /**
    * User id of the responsible officer or deputy. Use `me` for the caller, or `nobody` for returns assigned to a program or an absent
@@ -64,9 +60,7 @@ export class ListQuery {
   @Text(64, OPTIONAL) team?: string;
 
   /** Selects only returns that another user has signed first and that await the second signature (T-06). */
-  @Flag(OPTIONAL)
-  @TrueOrFalse()
-  awaitsSecondSignature?: boolean;
+  @QueryFlag() awaitsSecondSignature?: boolean;
 
   /** Selects only returns whose travel window ends on or after this day. */
   @Day(OPTIONAL) travelFrom?: string;
@@ -100,10 +94,7 @@ export class ListQuery {
   reportRow?: string;
 
   /** A case reference, the beginning of a file number, two words of a name, or a document number. */
-  @ApiPropertyOptional({ minLength: 2, maxLength: 120 })
-  @IsOptional()
-  @IsString()
-  @Length(2, 120)
+  @Text(120, { optional: true, minLength: 2 })
   @Matches(/^[^\p{Cc}]+$/u)
   q?: string;
 
@@ -128,9 +119,7 @@ export class ListQuery {
   @OneOf(LANGUAGES, OPTIONAL) language?: Language;
 
   /** Adds names for the authority's own officers, and logs an access to each person. Monitors get no names. */
-  @Flag(OPTIONAL)
-  @TrueOrFalse()
-  names?: boolean;
+  @QueryFlag() names?: boolean;
 
   @WholeNumber(1, 100, { optional: true, default: 50 })
   @Type(() => Number)

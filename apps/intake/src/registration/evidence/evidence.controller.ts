@@ -1,8 +1,8 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { ApiBody, ApiCreatedResponse } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, OptionalIfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch, OptionalIfMatch, UuidParam } from '@safeguard/platform';
 import { Action } from '@safeguard/routes';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { AddEvidenceBody } from '../create/planned-return.dto.js';
@@ -45,7 +45,7 @@ export class EvidenceController {
   })
   add(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @OptionalIfMatch() revision: number | undefined,
     @Body() body: unknown,
   ): Promise<Revised & CaseAnswer> {
@@ -61,8 +61,8 @@ export class EvidenceController {
   @ApiCreatedResponse({ description: 'caseRef, revision, state, reasons' })
   retract(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('evidenceId', UuidPipe) evidenceId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('evidenceId') evidenceId: string,
     @IfMatch() revision: number,
     @Body() dto: RetractEvidenceDto,
   ): Promise<Revised & CaseAnswer> {

@@ -1,10 +1,10 @@
-import { Body, Controller, Param, Put, UseInterceptors } from '@nestjs/common';
+import { Body, Controller, Put, UseInterceptors } from '@nestjs/common';
 import type { NestInterceptor } from '@nestjs/common';
 import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, CaseRef } from '@safeguard/platform';
 import { Action } from '@safeguard/routes';
 import { map } from 'rxjs';
 import { ExternalReferenceDto } from './external-reference.dto.js';
@@ -30,13 +30,13 @@ export class ExternalReferenceController {
   @UseInterceptors(ECHO_REQUEST_BODY)
   @ApiOkResponse({ type: ExternalReferenceDto })
   @ApiProblems('not-found', 'reference-taken', 'already-erased', 'invalid-fields')
-  put(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
+  put(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
     return this.references.put(caller, caseRef, dto);
   }
 
   /** Removes one of the authority's file numbers from a case or draft. */
   @Action('', { method: 'delete', right: 'return.register', status: 204, idempotent: true })
-  drop(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
+  drop(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {
     return this.references.drop(caller, caseRef, dto);
   }
 }

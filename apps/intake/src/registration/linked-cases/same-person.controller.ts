@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { Action } from '@safeguard/routes';
 import { EarlierFilesReviewDto, ReviewedFilesDto } from './same-person.dto.js';
 import { SamePersonService } from './same-person.service.js';
@@ -22,7 +22,7 @@ export class SamePersonController {
   })
   review(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: EarlierFilesReviewDto,
   ): Promise<ReviewedFilesDto> {

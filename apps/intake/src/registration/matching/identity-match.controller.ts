@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { IdentityDecisionAnswerDto, IdentityDecisionDto, IdentityMatchListView } from './identity-match.dto.js';
 import { IdentityMatchService } from './identity-match.service.js';
@@ -12,7 +12,7 @@ export class IdentityMatchController {
 
   /** Lists the people on this case who may also be on another case. Each match is explained without identity data. */
   @Read('', { right: 'return.read-matches', answer: IdentityMatchListView })
-  list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<IdentityMatchListView> {
+  list(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<IdentityMatchListView> {
     return this.matches.list(caller, caseRef);
   }
 
@@ -28,8 +28,8 @@ export class IdentityMatchController {
   })
   decide(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Param('matchId', UuidPipe) matchId: string,
+    @CaseRef() caseRef: string,
+    @UuidParam('matchId') matchId: string,
     @Body() dto: IdentityDecisionDto,
   ): Promise<IdentityDecisionAnswerDto> {
     return this.matches.decide(caller, caseRef, matchId, dto);

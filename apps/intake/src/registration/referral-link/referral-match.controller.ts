@@ -1,7 +1,7 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { ReferralReasonsDto } from '../../referral/fields.dto.js';
 import { ReferralFormDto, ReferralReceiptView } from '../../referral/form/referral-form.dto.js';
@@ -19,7 +19,7 @@ import {
 import { ReferralMatchService } from './referral-match.service.js';
 import { ReturnReferralService } from './return-referral.service.js';
 
-const MatchId = (): ParameterDecorator => Param('matchId', UuidPipe);
+const MatchId = (): ParameterDecorator => UuidParam('matchId');
 const MATCHES = 'referrals/:referralId/matches';
 
 @Controller('api')
@@ -97,7 +97,7 @@ export class ReferralMatchController {
   })
   refer(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() { personRef }: ReferredTravellerQuery,
     @Body() form: ReferralFormDto,
   ): Promise<ReferralReceiptView> {

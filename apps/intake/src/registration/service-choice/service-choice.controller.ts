@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { CaseAction } from '../../case/act/case-action.decorator.js';
 import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { ServiceChoiceDto } from './service-choice.dto.js';
@@ -15,7 +15,7 @@ export class ServiceChoiceController {
   @CaseAction('', { right: 'return.service-choice', problems: ['not-before-departure', 'case-ended', 'word-of-the-person'] })
   choose(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: ServiceChoiceDto,
   ): Promise<ActAnswerDto> {

@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { CaseAction } from '../../case/act/case-action.decorator.js';
 import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { ProtectionOutcomeDto, UnreachableDto } from './after-refusal.dto.js';
@@ -15,7 +15,7 @@ export class AfterRefusalController {
   @CaseAction('protection-outcome', { right: 'return.after-refusal', problems: ['nothing-awaited'] })
   recordOutcome(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: ProtectionOutcomeDto,
   ): Promise<ActAnswerDto> {
@@ -26,7 +26,7 @@ export class AfterRefusalController {
   @CaseAction('unreachable', { right: 'return.after-refusal', problems: ['nothing-awaited'] })
   recordUnreachable(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: UnreachableDto,
   ): Promise<ActAnswerDto> {

@@ -1,8 +1,8 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { ApiProperty } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { CaseAction } from '../../case/act/case-action.decorator.js';
 import { Action, Read } from '@safeguard/routes';
 import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
@@ -36,7 +36,7 @@ export class DepartureController {
 
   /** Shows the earliest possible departure and its constraints, the conditions that block a departure now, and the journey. */
   @Read('departure', { right: 'return.read', answer: DepartureProspectView })
-  prospect(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<DepartureProspectView> {
+  prospect(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<DepartureProspectView> {
     return this.prospects.read(caller, caseRef);
   }
 
@@ -49,7 +49,7 @@ export class DepartureController {
   })
   depart(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: DepartureDto,
   ): Promise<DepartureAnswerDto> {
@@ -63,7 +63,7 @@ export class DepartureController {
   @Action('departure-outside', { right: 'return.outside', status: 200, answer: DepartureAnswerDto, problems: ['already-departed'] })
   departOutside(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Body() dto: DepartureOutsideDto,
   ): Promise<DepartureAnswerDto> {
     return this.departures.departOutside(caller, caseRef, dto);
@@ -71,21 +71,13 @@ export class DepartureController {
 
   /** Records that the journey was aborted after departure. This cannot be retracted. */
   @CaseAction('departure-aborted', { right: 'return.depart', problems: ['not-travelling', 'already-arrived'] })
-  abort(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: AfterDepartureDto,
-  ): Promise<ActAnswerDto> {
+  abort(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: AfterDepartureDto): Promise<ActAnswerDto> {
     return this.afterwards.recordComeback(caller, caseRef, 'aborted', dto);
   }
 
   /** Records that the person was turned back during the journey. This cannot be retracted. */
   @CaseAction('turned-back', { right: 'return.depart', problems: ['not-travelling', 'already-arrived'] })
-  turnBack(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: AfterDepartureDto,
-  ): Promise<ActAnswerDto> {
+  turnBack(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: AfterDepartureDto): Promise<ActAnswerDto> {
     return this.afterwards.recordComeback(caller, caseRef, 'turned-back', dto);
   }
 
@@ -94,23 +86,19 @@ export class DepartureController {
    * journey, and cannot be retracted.
    */
   @CaseAction('entry-refused', { right: 'return.depart', problems: ['not-travelling', 'already-arrived'] })
-  refuseEntry(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: AfterDepartureDto,
-  ): Promise<ActAnswerDto> {
+  refuseEntry(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: AfterDepartureDto): Promise<ActAnswerDto> {
     return this.afterwards.recordComeback(caller, caseRef, 'entry-refused', dto);
   }
 
   /** Records a new place or time of arrival during the journey. The time limit for confirming the arrival (T-10) restarts. */
   @CaseAction('diverted', { right: 'return.depart', problems: ['not-travelling', 'already-arrived'] })
-  divert(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: DiversionDto): Promise<ActAnswerDto> {
+  divert(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: DiversionDto): Promise<ActAnswerDto> {
     return this.afterwards.divert(caller, caseRef, dto);
   }
 
   /** Adds another return to this return's family group. From then on, no member may depart without the others (G-14). */
   @CaseAction('family', { right: 'return.tie-family', problems: ['not-submitted', 'not-before-departure', 'senior-required'] })
-  tie(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: FamilyDto): Promise<ActAnswerDto> {
+  tie(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: FamilyDto): Promise<ActAnswerDto> {
     return this.families.tie(caller, caseRef, dto);
   }
 
@@ -121,7 +109,7 @@ export class DepartureController {
   @CaseAction('family/removal', { right: 'return.untie-family', problems: ['no-family', 'case-ended', 'shared-journey'] })
   untie(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: FamilyRemovalDto,
   ): Promise<ActAnswerDto> {
@@ -132,7 +120,7 @@ export class DepartureController {
   @CaseAction('separation', { right: 'return.separate', problems: ['no-family', 'already-departed'] })
   separate(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: SeparationDto,
   ): Promise<ActAnswerDto> {

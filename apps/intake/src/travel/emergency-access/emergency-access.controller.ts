@@ -1,7 +1,7 @@
-import { Body, Controller, Header, Param } from '@nestjs/common';
+import { Body, Controller, Header } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { EmergencyAnswerDto, EmergencyDto, OpenedPersonView } from './emergency-access.dto.js';
 import { EmergencyAccessService } from './emergency-access.service.js';
@@ -19,11 +19,7 @@ export class EmergencyAccessController {
     answer: EmergencyAnswerDto,
     problems: ['not-submitted', 'not-consented', 'too-many-emergencies', 'already-erased'],
   })
-  open(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: EmergencyDto,
-  ): Promise<EmergencyAnswerDto> {
+  open(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: EmergencyDto): Promise<EmergencyAnswerDto> {
     return this.access.open(caller, caseRef, dto);
   }
 
@@ -34,7 +30,7 @@ export class EmergencyAccessController {
     problems: ['emergency-over', 'not-consented', 'identity-unreadable'],
   })
   @Header('cache-control', 'no-store')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
+  read(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<readonly OpenedPersonView[]> {
     return this.access.read(caller, caseRef);
   }
 
@@ -45,7 +41,7 @@ export class EmergencyAccessController {
     problems: ['not-consented', 'identity-unreadable'],
   })
   @Header('cache-control', 'no-store')
-  consented(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<readonly OpenedPersonView[]> {
+  consented(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<readonly OpenedPersonView[]> {
     return this.access.consented(caller, caseRef);
   }
 }

@@ -1,7 +1,7 @@
-import { Controller, Header, Param } from '@nestjs/common';
+import { Controller, Header } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Read } from '@safeguard/routes';
 import { HandoverExtentView, HandoverView } from './handover.dto.js';
 import { HandoverService } from './handover.service.js';
@@ -16,7 +16,7 @@ export class HandoverController {
    */
   @Read('', { right: 'handover.read', answer: HandoverView, problems: ['not-leading', 'handover-closed'] })
   @Header('cache-control', 'no-store')
-  read(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<HandoverView> {
+  read(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<HandoverView> {
     return this.handovers.read(caller, caseRef);
   }
 
@@ -26,7 +26,7 @@ export class HandoverController {
    */
   @Read('extent', { right: 'handover.read', answer: HandoverExtentView })
   @Header('cache-control', 'no-store')
-  extent(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<HandoverExtentView> {
+  extent(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string): Promise<HandoverExtentView> {
     return this.handovers.extent(caller, caseRef);
   }
 }

@@ -1,8 +1,8 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { ApiProperty } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { IfMatch, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { IdentityQuery } from '../../registration/create/planned-return.dto.js';
 import { ObjectionPeriodsView } from '../notification/objection-periods.dto.js';
@@ -75,7 +75,7 @@ export class JourneyController {
   @Read(':journeyId', { right: 'return.read', answer: JourneyAnswerDto })
   read(
     @CurrentCaller() caller: Caller,
-    @Param('journeyId', UuidPipe) journeyId: string,
+    @UuidParam('journeyId') journeyId: string,
     @Query() { purpose }: IdentityQuery,
   ): Promise<JourneyAnswerDto> {
     return this.journeys.read(caller, journeyId, purpose);
@@ -91,7 +91,7 @@ export class JourneyController {
   })
   change(
     @CurrentCaller() caller: Caller,
-    @Param('journeyId', UuidPipe) journeyId: string,
+    @UuidParam('journeyId') journeyId: string,
     @IfMatch() version: number,
     @Body() dto: JourneyChangeDto,
   ): Promise<BookingDto> {
@@ -108,7 +108,7 @@ export class JourneyController {
   })
   cancel(
     @CurrentCaller() caller: Caller,
-    @Param('journeyId', UuidPipe) journeyId: string,
+    @UuidParam('journeyId') journeyId: string,
     @IfMatch() version: number,
     @Body() dto: JourneyCancellationDto,
   ): Promise<JourneyHoursDto> {

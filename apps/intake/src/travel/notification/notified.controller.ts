@@ -1,7 +1,7 @@
-import { Body, Controller, Header, Param, Query } from '@nestjs/common';
+import { Body, Controller, Header, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { IdentityQuery } from '../../registration/create/planned-return.dto.js';
 import { DecisionLetterView } from './letter.dto.js';
@@ -22,11 +22,7 @@ export class NotifiedController {
    */
   @Read('letter', { right: 'return.read-file', answer: DecisionLetterView, problems: ['nothing-to-tell'] })
   @Header('cache-control', 'no-store')
-  letter(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Query() { purpose }: IdentityQuery,
-  ): Promise<DecisionLetterView> {
+  letter(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Query() { purpose }: IdentityQuery): Promise<DecisionLetterView> {
     return this.letters.read(caller, caseRef, purpose);
   }
 
@@ -37,7 +33,7 @@ export class NotifiedController {
   @Action('notified', { right: 'return.notify', status: 200, answer: NotifiedAnswerDto, problems: ['nothing-to-tell'] })
   notify(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: NotifiedDto,
   ): Promise<NotifiedAnswerDto> {

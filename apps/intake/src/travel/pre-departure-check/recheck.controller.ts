@@ -1,8 +1,8 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { KeptInOutage } from '@safeguard/messaging';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { CaseRef, IfMatch } from '@safeguard/platform';
 import { CaseAction } from '../../case/act/case-action.decorator.js';
 import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { RecheckDto } from './recheck.dto.js';
@@ -17,7 +17,7 @@ export class RecheckController {
   @KeptInOutage({ body: RecheckDto, when: ({ outcome }) => outcome === 'fails' })
   recheck(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @IfMatch() revision: number,
     @Body() dto: RecheckDto,
   ): Promise<ActAnswerDto> {

@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { CaseAction } from '../../case/act/case-action.decorator.js';
 import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { PartnerAnswersService } from './partner-answers.service.js';
@@ -16,17 +16,13 @@ export class ReceptionController {
    * accepts.
    */
   @CaseAction('receiver', { right: 'handover.answer-receiver', problems: ['not-leading', 'not-before-departure', 'version-changed'] })
-  answer(
-    @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
-    @Body() dto: ReceiverAnswerDto,
-  ): Promise<ActAnswerDto> {
+  answer(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: ReceiverAnswerDto): Promise<ActAnswerDto> {
     return this.answers.answer(caller, caseRef, dto);
   }
 
   /** Records an officer's call to pass the travel details to a partner without an account. Departure is blocked until then. */
   @CaseAction('calls', { right: 'handover.call', problems: ['version-changed'] })
-  call(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: PartnerCallDto): Promise<ActAnswerDto> {
+  call(@CurrentCaller() caller: Caller, @CaseRef() caseRef: string, @Body() dto: PartnerCallDto): Promise<ActAnswerDto> {
     return this.answers.call(caller, caseRef, dto);
   }
 }

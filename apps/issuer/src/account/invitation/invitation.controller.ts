@@ -1,7 +1,7 @@
-import { Body, Controller, Headers, Param, Query } from '@nestjs/common';
+import { Body, Controller, Headers, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IdempotencyKey, PageQuery, UuidPipe } from '@safeguard/platform';
+import { IdempotencyKey, PageQuery, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import {
   AccountInvitationDto,
@@ -53,7 +53,7 @@ export class InvitationController {
   release(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('invitationId', UuidPipe) invitationId: string,
+    @UuidParam('invitationId') invitationId: string,
     @Body() dto: InvitationReleaseDto,
   ): Promise<AccountInvitationDto> {
     return this.releases.releaseOne(caller, { authorization }, invitationId, dto.email);
@@ -84,7 +84,7 @@ export class InvitationController {
   revoke(
     @CurrentCaller() caller: Caller,
     @Headers('authorization') authorization: string,
-    @Param('invitationId', UuidPipe) invitationId: string,
+    @UuidParam('invitationId') invitationId: string,
   ): Promise<AccountInvitationDto> {
     return this.invitations.revoke(caller, { authorization }, invitationId);
   }

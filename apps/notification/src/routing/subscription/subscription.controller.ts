@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { SubscriptionDto, SubscriptionList, SubscriptionView } from './subscription.dto.js';
 import { SubscriptionService } from './subscription.service.js';
@@ -24,7 +24,7 @@ export class SubscriptionController {
 
   /** Ends the subscription. Its waiting deliveries are not sent. */
   @Action(':id', { method: 'delete', right: 'subscription.manage', status: 204, idempotent: true })
-  remove(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<void> {
+  remove(@CurrentCaller() caller: Caller, @UuidParam('id') id: string): Promise<void> {
     return this.subscriptions.remove(caller, id);
   }
 }

@@ -1,7 +1,7 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
 import { CapacityService } from './capacity.service.js';
@@ -14,8 +14,8 @@ export class CapacityController {
   @Read('services/:serviceId/free-places', { right: 'partner.read', answer: CapacityView })
   read(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Param('serviceId', UuidPipe) serviceId: string,
+    @UuidParam('id') id: string,
+    @UuidParam('serviceId') serviceId: string,
     @Query() query: DaysQueryDto,
   ): Promise<CapacityView> {
     return this.capacity.read(caller, id, serviceId, query);
@@ -25,8 +25,8 @@ export class CapacityController {
   @Action('services/:serviceId/free-places', { right: 'partner.write', status: 200, answer: CapacityView, problems: ['revision-changed'] })
   setFree(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Param('serviceId', UuidPipe) serviceId: string,
+    @UuidParam('id') id: string,
+    @UuidParam('serviceId') serviceId: string,
     @Body() dto: FreePlacesDto,
   ): Promise<CapacityView> {
     return this.capacity.setFree(caller, id, serviceId, dto);
@@ -34,7 +34,7 @@ export class CapacityController {
 
   /** Confirms that all capacity figures are still correct. The partner is asked again after 14 days. */
   @Action('counted', { right: 'partner.write', status: 200, answer: CountedView })
-  counted(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<CountedView> {
+  counted(@CurrentCaller() caller: Caller, @UuidParam('id') id: string): Promise<CountedView> {
     return this.capacity.counted(caller, id);
   }
 }

@@ -1,7 +1,7 @@
 import { Body, Controller, Param, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { IfMatch, UuidPipe } from '@safeguard/platform';
+import { IfMatch, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import {
   ChangedPartnerDto,
@@ -51,7 +51,7 @@ export class PartnerController {
 
   /** Returns a partner's directory entry. */
   @Read(':id', { right: 'partner.read', answer: PartnerViewDto })
-  read(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<object> {
+  read(@CurrentCaller() caller: Caller, @UuidParam('id') id: string): Promise<object> {
     return this.partners.read(caller, id);
   }
 
@@ -65,7 +65,7 @@ export class PartnerController {
   })
   change(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
+    @UuidParam('id') id: string,
     @IfMatch() version: number,
     @Body() dto: PartnerChangeDto,
   ): Promise<object> {
@@ -74,23 +74,19 @@ export class PartnerController {
 
   /** Records the partner's yearly declaration of conflicts of interest. A new conflict excludes it at once. */
   @Action(':id/conflict-declaration', { right: 'partner.write', answer: PartnerViewDto, problems: ['revision-changed'] })
-  declareConflicts(
-    @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Body() dto: ConflictDeclarationDto,
-  ): Promise<object> {
+  declareConflicts(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: ConflictDeclarationDto): Promise<object> {
     return this.partners.declareConflicts(caller, id, dto);
   }
 
   /** Lists the services that a partner offers. */
   @Read(':id/services', { right: 'partner.read', answer: ServiceListDto })
-  services(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<object> {
+  services(@CurrentCaller() caller: Caller, @UuidParam('id') id: string): Promise<object> {
     return this.offered.services(caller, id);
   }
 
   /** Adds a service to a partner. Whoever may vet the partner can do this, and so can its coordinator. */
   @Action(':id/services', { right: 'partner.write', answer: ServiceViewDto, problems: ['service-exists'] })
-  addService(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: ServiceDto): Promise<object> {
+  addService(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: ServiceDto): Promise<object> {
     return this.offered.addService(caller, id, dto);
   }
 
@@ -104,8 +100,8 @@ export class PartnerController {
   })
   changeService(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Param('serviceId', UuidPipe) serviceId: string,
+    @UuidParam('id') id: string,
+    @UuidParam('serviceId') serviceId: string,
     @IfMatch() version: number,
     @Body() dto: ServiceChangeDto,
   ): Promise<object> {

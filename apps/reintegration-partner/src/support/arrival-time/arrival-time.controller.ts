@@ -1,8 +1,8 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { ApiBody } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action } from '@safeguard/routes';
 import { ArrivalHourView, HourAnswerDto, HourCallBackDto } from './arrival-time.dto.js';
 import { ArrivalTimeService } from './arrival-time.service.js';
@@ -18,7 +18,7 @@ export class ArrivalHourController {
     answer: ArrivalHourView,
     problems: ['nothing-confirmed', 'revision-changed', 'request-paused'],
   })
-  answer(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: HourAnswerDto): Promise<ArrivalHourView> {
+  answer(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: HourAnswerDto): Promise<ArrivalHourView> {
     return this.arrivalTimes.answer(caller, id, dto);
   }
 
@@ -30,7 +30,7 @@ export class ArrivalHourController {
     problems: ['not-awaiting-call-back', 'second-person', 'revision-changed'],
   })
   @ApiBody({ type: HourCallBackDto, required: false })
-  callBack(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: HourCallBackDto): Promise<ArrivalHourView> {
+  callBack(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: HourCallBackDto): Promise<ArrivalHourView> {
     return this.arrivalTimes.callBack(caller, id, dto.arrivesAt);
   }
 }

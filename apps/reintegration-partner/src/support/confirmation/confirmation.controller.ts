@@ -1,9 +1,9 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { ApiBody } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { KeptInOutage } from '@safeguard/messaging';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action } from '@safeguard/routes';
 import { AnswerService } from './answer.service.js';
 import {
@@ -56,7 +56,7 @@ export class ConfirmationController {
       },
     },
   })
-  confirm(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: ConfirmationDto): Promise<ConfirmationView> {
+  confirm(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: ConfirmationDto): Promise<ConfirmationView> {
     return this.confirmations.confirm(caller, id, dto);
   }
 
@@ -68,7 +68,7 @@ export class ConfirmationController {
     problems: ['not-offered', 'already-covered', 'request-superseded', 'warning-refused'],
   })
   @KeptInOutage({ body: DeclineDto })
-  decline(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: DeclineDto): Promise<object> {
+  decline(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: DeclineDto): Promise<object> {
     return this.answers.decline(caller, id, dto);
   }
 
@@ -80,14 +80,14 @@ export class ConfirmationController {
     problems: ['nothing-confirmed', 'warning-refused'],
   })
   @KeptInOutage({ body: WithdrawalDto })
-  withdraw(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: WithdrawalDto): Promise<object> {
+  withdraw(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: WithdrawalDto): Promise<object> {
     return this.answers.withdraw(caller, id, dto);
   }
 
   /** Warns that the person would not be safe, without declining or withdrawing. The return is held at once. */
   @Action('warning', { right: 'support-request.answer', status: 200, answer: WarningResultView, problems: ['warning-refused'] })
   @KeptInOutage({ body: WarningDto })
-  warn(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: WarningDto): Promise<WarningResultView> {
+  warn(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: WarningDto): Promise<WarningResultView> {
     return this.warnings.warn(caller, id, dto);
   }
 
@@ -98,7 +98,7 @@ export class ConfirmationController {
     problems: ['request-superseded', 'doubt-not-seen', 'nothing-confirmed', 'request-paused'],
   })
   @ApiBody({ type: SeenDto, required: false })
-  reaffirm(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto?: SeenDto): Promise<object> {
+  reaffirm(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto?: SeenDto): Promise<object> {
     return this.answers.reaffirm(caller, id, dto?.seen);
   }
 
@@ -110,8 +110,8 @@ export class ConfirmationController {
   })
   reaffirmFor(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Param('confirmationId', UuidPipe) confirmationId: string,
+    @UuidParam('id') id: string,
+    @UuidParam('confirmationId') confirmationId: string,
     @Body() told: ToldAgainDto,
   ): Promise<object> {
     return this.answers.reaffirmFor(caller, id, confirmationId, told);
@@ -126,8 +126,8 @@ export class ConfirmationController {
   @ApiBody({ type: SeenDto, required: false })
   callBack(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Param('confirmationId', UuidPipe) confirmationId: string,
+    @UuidParam('id') id: string,
+    @UuidParam('confirmationId') confirmationId: string,
     @Body() dto?: SeenDto,
   ): Promise<object> {
     return this.answers.callBack(caller, id, confirmationId, dto?.seen);

@@ -1,7 +1,7 @@
-import { Body, Controller, Param, Query } from '@nestjs/common';
+import { Body, Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { PageQuery, UuidPipe } from '@safeguard/platform';
+import { PageQuery, UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import { FollowUpService } from './follow-up.service.js';
@@ -22,7 +22,7 @@ export class FollowUpController {
     answer: FollowUpReportView,
     problems: ['already-reported', 'not-yet-due', 'monitoring-stopped'],
   })
-  report(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: FollowUpReportDto): Promise<FollowUpReportView> {
+  report(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: FollowUpReportDto): Promise<FollowUpReportView> {
     return this.followUps.report(caller, id, dto);
   }
 }

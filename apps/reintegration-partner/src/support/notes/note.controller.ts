@@ -1,7 +1,7 @@
-import { Body, Controller, Param } from '@nestjs/common';
+import { Body, Controller } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { CounterOfferDto, NoteAnswerDto, NoteList, NoteView, QuestionDto } from './note.dto.js';
 import { NoteService } from './note.service.js';
@@ -16,7 +16,7 @@ export class NoteController {
     answer: NoteView,
     problems: ['already-covered', 'too-many-open', 'host-request', 'request-paused'],
   })
-  ask(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: QuestionDto): Promise<NoteView> {
+  ask(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: QuestionDto): Promise<NoteView> {
     return this.notes.ask(caller, id, dto);
   }
 
@@ -26,13 +26,13 @@ export class NoteController {
     answer: NoteView,
     problems: ['already-covered', 'too-many-open', 'host-request', 'request-superseded', 'request-paused'],
   })
-  propose(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Body() dto: CounterOfferDto): Promise<NoteView> {
+  propose(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Body() dto: CounterOfferDto): Promise<NoteView> {
     return this.notes.propose(caller, id, dto);
   }
 
   /** Lists all partners' questions and counter-offers, and the conditions of their confirmations, for the case's authority. */
   @Read('notes', { right: 'support-request.settle', answer: NoteList })
-  list(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<NoteList> {
+  list(@CurrentCaller() caller: Caller, @UuidParam('id') id: string): Promise<NoteList> {
     return this.notes.list(caller, id);
   }
 
@@ -45,8 +45,8 @@ export class NoteController {
   })
   answer(
     @CurrentCaller() caller: Caller,
-    @Param('id', UuidPipe) id: string,
-    @Param('noteId', UuidPipe) noteId: string,
+    @UuidParam('id') id: string,
+    @UuidParam('noteId') noteId: string,
     @Body() dto: NoteAnswerDto,
   ): Promise<NoteView> {
     return this.notes.answer(caller, id, noteId, dto);

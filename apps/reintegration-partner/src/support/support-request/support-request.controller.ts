@@ -1,7 +1,7 @@
-import { Controller, Param, Query } from '@nestjs/common';
+import { Controller, Query } from '@nestjs/common';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { UuidPipe } from '@safeguard/platform';
+import { UuidParam } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import { SendingService } from './sending.service.js';
 import {
@@ -35,7 +35,7 @@ export class SupportRequestController {
 
   /** Returns a request. A partner that passes an earlier id gets the current amendment, which has a different `supportRequestId`. */
   @Read(':id', { right: 'support-request.read', answer: OfferedRequestDto })
-  read(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string, @Query() { partnerId }: WhoseRequestDto): Promise<object> {
+  read(@CurrentCaller() caller: Caller, @UuidParam('id') id: string, @Query() { partnerId }: WhoseRequestDto): Promise<object> {
     return this.requests.read(caller, id, partnerId);
   }
 
@@ -46,7 +46,7 @@ export class SupportRequestController {
     answer: SentRequestDto,
     problems: ['request-closed', 'request-paused'],
   })
-  send(@CurrentCaller() caller: Caller, @Param('id', UuidPipe) id: string): Promise<SentRequestDto> {
+  send(@CurrentCaller() caller: Caller, @UuidParam('id') id: string): Promise<SentRequestDto> {
     return this.sending.sendNow(caller, id);
   }
 }

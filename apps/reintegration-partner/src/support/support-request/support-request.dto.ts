@@ -1,7 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { SERVICE_CODES, SUPPORT_CONDITIONS } from '@safeguard/contracts';
 import type { ServiceCode, SupportCondition } from '@safeguard/contracts';
-import { Flag, OPTIONAL, PageQuery, TrueOrFalse, Uuid } from '@safeguard/platform';
+import { OPTIONAL, PageQuery, QueryFlag, Uuid } from '@safeguard/platform';
 import { SHELTER_NEEDS } from '../../catalogue/need/support-need.js';
 import type { ShelterNeed } from '../../catalogue/need/support-need.js';
 import { ArrivalHourView } from '../arrival-time/arrival-time.dto.js';
@@ -14,18 +14,18 @@ import type { RequestStatus } from './request-status.js';
 
 export class SupportRequestPageDto extends PageQuery {
   /** Lists only requests that still await a reply. */
-  @Flag(OPTIONAL) @TrueOrFalse() open?: boolean;
+  @QueryFlag() open?: boolean;
   /** Partners only: requests whose person is on the way to them or should have arrived, ordered by arrival time. */
-  @Flag(OPTIONAL) @TrueOrFalse() arriving?: boolean;
+  @QueryFlag() arriving?: boolean;
   /** Partners only: arrivals that are booked for today or later and are not yet under `arriving`, ordered by arrival time. */
-  @Flag(OPTIONAL) @TrueOrFalse() booked?: boolean;
+  @QueryFlag() booked?: boolean;
   /**
    * Partners only: `false` leaves out provisional and paused requests that the partner has not confirmed. With `open`, this gives its to-do
    * list.
    */
-  @Flag(OPTIONAL) @TrueOrFalse() provisional?: boolean;
+  @QueryFlag() provisional?: boolean;
   /** Authorities and monitors only: `true` lists only the current amendment of each return. */
-  @Flag(OPTIONAL) @TrueOrFalse() current?: boolean;
+  @QueryFlag() current?: boolean;
   /** Lists the requests of one case. A partner finds only the requests for which it has confirmed support. */
   @Uuid(OPTIONAL) caseRef?: string;
 }

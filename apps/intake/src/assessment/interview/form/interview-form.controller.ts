@@ -1,10 +1,10 @@
-import { Body, Controller, Headers, Param, Query, Req, Res } from '@nestjs/common';
+import { Body, Controller, Headers, Query, Req, Res } from '@nestjs/common';
 import { caseNumberOf } from '@safeguard/contracts';
 import { CurrentCaller, OrganisationNames } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { chooseLanguage, PublicPageQuery, sendPage } from '@safeguard/pages';
 import type { LanguageRequest } from '@safeguard/pages';
-import { UuidPipe } from '@safeguard/platform';
+import { CaseRef } from '@safeguard/platform';
 import { Action, Read } from '@safeguard/routes';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { ConsentFormService } from '../consent-form/consent-form.service.js';
@@ -26,7 +26,7 @@ export class InterviewFormController {
   @InterviewPage('The form')
   async show(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
@@ -39,7 +39,7 @@ export class InterviewFormController {
   @InterviewPost()
   async post(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
     @Headers('content-type') contentType: string,
@@ -54,7 +54,7 @@ export class InterviewFormController {
   @InterviewPage('The consent form')
   showConsentForm(
     @CurrentCaller() caller: Caller,
-    @Param('caseRef', UuidPipe) caseRef: string,
+    @CaseRef() caseRef: string,
     @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
   ): Promise<string> {

@@ -1,10 +1,10 @@
 import { Action, Read } from '@safeguard/routes';
 import { Readable } from 'node:stream';
-import { Body, Controller, Header, Param, Query } from '@nestjs/common';
+import { Body, Controller, Header, Query } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { Problem, UuidPipe } from '@safeguard/platform';
+import { Problem, UuidParam } from '@safeguard/platform';
 import { EncodingQuery } from '@safeguard/uploads';
 import { AppliedImportDto, ExportPageDto, ExportQuery, PackageQuery, PartnerImportDto, partnerImportView } from './partner-import.dto.js';
 import { PartnerImportService } from './partner-import.service.js';
@@ -55,7 +55,7 @@ export class PartnerImportController {
 
   /** Repeats the preview of a partner import against the current directory. */
   @Read('imports/:importId', { right: 'partner.exchange', answer: PartnerImportDto })
-  async read(@CurrentCaller() caller: Caller, @Param('importId', UuidPipe) importId: string): Promise<PartnerImportDto> {
+  async read(@CurrentCaller() caller: Caller, @UuidParam('importId') importId: string): Promise<PartnerImportDto> {
     return partnerImportView(await this.imports.read(caller, importId));
   }
 
@@ -66,7 +66,7 @@ export class PartnerImportController {
     answer: AppliedImportDto,
     problems: ['capacity-below-held'],
   })
-  apply(@CurrentCaller() caller: Caller, @Param('importId', UuidPipe) importId: string): Promise<AppliedImportDto> {
+  apply(@CurrentCaller() caller: Caller, @UuidParam('importId') importId: string): Promise<AppliedImportDto> {
     return this.imports.apply(caller, importId);
   }
 }
