@@ -3,7 +3,7 @@ import { COUNTRIES, dayOf, isCountryCode, unreviewableRegionReason } from '@safe
 import { SEE_INCIDENTS } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, invalidField, Problem } from '@safeguard/platform';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import { countryListItem, countryView } from './country.dto.js';
 import type { CountryListView, CountryQuery, CountryView, LevelHistoryView } from './country.dto.js';
@@ -58,7 +58,7 @@ export class CountryService {
     const country = countryCode(code);
     const region = query.region ?? null;
     const detail = unreviewableRegionReason(region);
-    if (detail !== null) throw new FieldProblems([{ pointer: '?region', rule: 'region', detail }]);
+    if (detail !== null) throw invalidField('?region', 'region', detail);
     if (region !== null && !region.startsWith(`${country}-`)) {
       throw new Problem('not-found', 404, 'The region is not in this country. Use one of its ISO 3166-2 codes.');
     }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { dayOf, NIL_UUID } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, Problem, roundedUp } from '@safeguard/platform';
+import { Clock, invalidField, Problem, roundedUp } from '@safeguard/platform';
 import { maxAlternatives, RuleError } from '@safeguard/rules';
 import { LRUCache } from 'lru-cache';
 import { ProfileService } from '../country/profile.service.js';
@@ -88,12 +88,11 @@ export class ImpactService {
     const content = changeRule(inForce.content, change);
     if (content === undefined) throw new Problem('not-found', 404, 'The core rulebook has no such rule.');
     const stray = inapplicablePart(change);
-    if (stray !== undefined)
-      throw new FieldProblems([{ pointer: `#/${stray}`, rule: 'rulebook', detail: `is not part of ${change.code}` }]);
+    if (stray !== undefined) throw invalidField(`#/${stray}`, 'rulebook', `is not part of ${change.code}`);
     const candidate = compiled(content);
     if (candidate.safeguards.some(({ code, met }) => code === change.code && maxAlternatives(met) > MAX_ALTERNATIVES)) {
       const detail = `names more than ${String(MAX_ALTERNATIVES)} combinations of services; svcAny says "one of these" as one`;
-      throw new FieldProblems([{ pointer: '#/met', rule: 'rulebook', detail }]);
+      throw invalidField('#/met', 'rulebook', detail);
     }
     const compared = new Comparison(inForce, candidate, dayOf(this.clock.now()), this.profiles);
     const counts = new Counts({ after: null, limit: 0 });
@@ -149,7 +148,7 @@ function compiled(content: RulebookContent): Rulebook {
     if (!(error instanceof RuleError)) throw error;
     const part = error.place.rule.split(' ').at(-1) ?? '';
     const pointer = `#/${['applies', 'met', 'condition'].includes(part) ? part : 'code'}`;
-    throw new FieldProblems([{ pointer, rule: 'rulebook', detail: error.reason }]);
+    throw invalidField(pointer, 'rulebook', error.reason);
   }
 }
 

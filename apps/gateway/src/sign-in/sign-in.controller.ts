@@ -2,7 +2,7 @@ import { Controller, Get, Param, Query, Req, Res, UseFilters } from '@nestjs/com
 import { ApiFoundResponse, ApiOkResponse, ApiQuery } from '@nestjs/swagger';
 import { DEMO_USERS, Public } from '@safeguard/identity';
 import { languageInQuery, languageCookie } from '@safeguard/pages';
-import { ApiProblems, FieldProblems, networkOf } from '@safeguard/platform';
+import { ApiProblems, invalidField, networkOf } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { SessionAuthenticator } from '../admission/session-authenticator.service.js';
 import { GatewayConfig } from '../gateway.config.js';
@@ -138,12 +138,11 @@ export class SignInController {
 
 function checkedReturnPath(value: unknown): string {
   const path = returnPath(value);
-  if (path === null)
-    throw new FieldProblems([{ pointer: '?return_to', rule: 'own-path', detail: 'must be a path on this site, such as /returns' }]);
+  if (path === null) throw invalidField('?return_to', 'own-path', 'must be a path on this site, such as /returns');
   return path;
 }
 
 function checkedIssuer(value: unknown): string | undefined {
   if (value === undefined || (typeof value === 'string' && value.length <= 100)) return value;
-  throw new FieldProblems([{ pointer: '?issuer', rule: 'issuer-id', detail: 'must be the id of one issuer' }]);
+  throw invalidField('?issuer', 'issuer-id', 'must be the id of one issuer');
 }

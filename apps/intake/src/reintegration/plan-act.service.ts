@@ -4,7 +4,7 @@ import type { Act, Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { notFound } from '../case/act/roles-on-case.service.js';
 import { IdentityVault } from '../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../vault/identity-vault/identity-vault.service.js';
@@ -16,7 +16,7 @@ import { findCases, findPlans, insert, lockCase } from './plan.queries.js';
 import { RETRACTION_REFUSALS } from './retraction.js';
 import type { RetractionRefusal } from './retraction.js';
 
-export const invalid = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
+export const invalid = (pointer: string, rule: string, detail: string): FieldProblems => invalidField(pointer, rule, detail);
 export const noSuch = (record: string): Problem => new Problem('not-found', 404, `This plan has no such ${record}, or it was retracted.`);
 export function refused(refusal: RetractionRefusal): Problem {
   const { slug, status, detail } = RETRACTION_REFUSALS[refusal];

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, FieldProblems } from '@safeguard/platform';
+import { Clock, invalidField } from '@safeguard/platform';
 import { writeWorkbook } from '@safeguard/uploads';
 import { ReturnListService } from '../casework/returns/return-list.service.js';
 import type { WorklistExportQuery } from './worklist-export.dto.js';
@@ -21,10 +21,7 @@ export class WorklistExportService {
   /** Throws 422 `invalid-fields` if the filter matches too many cases. */
   async workbook(caller: Caller, { language = 'en', ...filter }: WorklistExportQuery): Promise<Buffer> {
     const cases = await this.lists.listForExport(caller, { ...filter, language }, MAX_CASES);
-    if (cases === undefined)
-      throw new FieldProblems([
-        { pointer: '?state', rule: 'size', detail: `must leave at most ${String(MAX_CASES)} cases: narrow the filter` },
-      ]);
+    if (cases === undefined) throw invalidField('?state', 'size', `must leave at most ${String(MAX_CASES)} cases: narrow the filter`);
     const entry = { action: 'return.export', caller, subject: caller.organisation, detail: { cases: cases.length } };
     await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
     const { header, rows } = worklistTable(cases, language, caller.roles.includes('monitor'));

@@ -94,3 +94,7 @@ function titleOf(slug: string): string {
   const words = slug.replaceAll('-', ' ');
   return TITLES[slug] ?? words.charAt(0).toUpperCase() + words.slice(1);
 }
+
+/** Refuses a request because one field breaks a rule. */
+export const invalidField = (pointer: string, rule: string, detail: string): FieldProblems =>
+  new FieldProblems([{ pointer, rule, detail }]);

@@ -1,18 +1,16 @@
 import { NativeSelect, TextInput } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
-import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { LanguageSelect } from '../../shared/ui/language-select.js';
 import { Loading } from '../../shared/ui/loading.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { SearchedSelect } from '../../shared/ui/searched-select.js';
 import { answersTo } from './planned-return.js';
 import { TraffickingPlaces } from './trafficking-places.js';
 import type { TraffickingPlace } from './trafficking-places.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
 
 export type FactName = keyof typeof FACTS;
 export type Facts = Readonly<Record<string, string | number | readonly string[] | readonly TraffickingPlace[] | undefined>>;
@@ -89,15 +87,14 @@ export function FactField({ fact, saidOf, say, description, error }: Props) {
     case 'region': {
       const country = String(saidOf('destinationCountry'));
       return country === 'unknown' ? null : (
-        <Suspense fallback={<Loading />}>
-          <RegionSelect
-            {...field}
-            country={country}
-            unknown={t('officer:unknown')}
-            value={String(current)}
-            onChange={(code) => say({ [fact]: code })}
-          />
-        </Suspense>
+        <RegionSelect
+          {...field}
+          country={country}
+          unknown={t('officer:unknown')}
+          value={String(current)}
+          onChange={(code) => say({ [fact]: code })}
+          fallback={<Loading />}
+        />
       );
     }
     case 'country':

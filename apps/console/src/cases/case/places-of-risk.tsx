@@ -1,12 +1,11 @@
 import { Button, Fieldset, Group, List, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
-import { lazy, Suspense, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useAddFirst } from '../../shared/ui/add-first.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { Loading } from '../../shared/ui/loading.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
 
 /** A saved place is sent without its reason, which stays encrypted and unchanged. */
 export interface PlaceOfRisk {
@@ -69,16 +68,15 @@ export function PlacesOfRisk({ places, destination, say }: Props) {
             }}
           />
           {country !== '' && (
-            <Suspense fallback={<Loading />}>
-              <RegionSelect
-                country={country}
-                districts
-                label={t('place.region')}
-                unknown={t('value.unknown')}
-                value={place}
-                onChange={setPlace}
-              />
-            </Suspense>
+            <RegionSelect
+              country={country}
+              districts
+              label={t('place.region')}
+              unknown={t('value.unknown')}
+              value={place}
+              onChange={setPlace}
+              fallback={<Loading />}
+            />
           )}
           <TextInput
             label={t('risk.reason')}

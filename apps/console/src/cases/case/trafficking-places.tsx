@@ -1,13 +1,12 @@
 import { Button, Fieldset, Group, List, NativeSelect, Stack } from '@mantine/core';
-import { lazy, Suspense, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useAddFirst } from '../../shared/ui/add-first.js';
 import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { Loading } from '../../shared/ui/loading.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 
 const STAGES = ['recruitment', 'transit', 'exploitation'] as const;
 export interface TraffickingPlace {
@@ -79,9 +78,14 @@ export function TraffickingPlaces({ places, say }: Props) {
             }}
           />
           {country !== '' && (
-            <Suspense fallback={<Loading />}>
-              <RegionSelect country={country} label={t('place.region')} unknown={t('value.unknown')} value={region} onChange={setRegion} />
-            </Suspense>
+            <RegionSelect
+              country={country}
+              label={t('place.region')}
+              unknown={t('value.unknown')}
+              value={region}
+              onChange={setRegion}
+              fallback={<Loading />}
+            />
           )}
           <Button variant="default" disabled={country === ''} onClick={add}>
             {t('place.add')}

@@ -1,5 +1,4 @@
 import { Fieldset, NativeSelect, Radio, SimpleGrid, Stack, TextInput } from '@mantine/core';
-import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { readersOf } from '../../shared/form/readers.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
@@ -7,6 +6,7 @@ import { useCountries } from '../../shared/ui/countries.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loading } from '../../shared/ui/loading.js';
 import { SideNote } from '../../shared/ui/notes.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { isCompleteDate } from './dates-warning.js';
@@ -14,8 +14,6 @@ import { nameOfPartner } from './travel.js';
 import type { Partner } from './travel.js';
 import { codeOf } from './leg-draft.js';
 import type { LegDraft } from './leg-draft.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
 
 export interface DateLimits {
   readonly travelWindow: PlannedReturn['travelWindow'];
@@ -128,16 +126,15 @@ export function LegFields(props: Props) {
           />
           <NativeSelect {...field('arrivesZone')} data={zones} />
           {leg.toCountry !== '' && (
-            <Suspense fallback={<Loading />}>
-              <RegionSelect
-                label={t('toRegion')}
-                country={leg.toCountry}
-                unknown=""
-                value={leg.toRegion}
-                error={field('toRegion').error}
-                onChange={(code) => onChange({ ...leg, toRegion: codeOf(code) })}
-              />
-            </Suspense>
+            <RegionSelect
+              label={t('toRegion')}
+              country={leg.toCountry}
+              unknown=""
+              value={leg.toRegion}
+              error={field('toRegion').error}
+              onChange={(code) => onChange({ ...leg, toRegion: codeOf(code) })}
+              fallback={<Loading />}
+            />
           )}
         </SimpleGrid>
         <Receiver {...props} />

@@ -1,11 +1,9 @@
 import { NativeSelect, Stack } from '@mantine/core';
-import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useCountries } from '../../shared/ui/countries.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { TraffickingPlaces } from '../case/trafficking-places.js';
 import type { TraffickingPlace } from '../case/trafficking-places.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
 
 interface Props {
   readonly value: unknown;
@@ -42,15 +40,13 @@ export function RecruitmentPlace({ value, destination, subject, isRequired, onCh
         onChange={({ currentTarget }) => setPlace(currentTarget.value)}
       />
       {place !== undefined && place.country === destination && (
-        <Suspense>
-          <RegionSelect
-            country={place.country}
-            label={t('recruited.region')}
-            unknown={t('facts:value.unknown')}
-            value={place.region ?? 'unknown'}
-            onChange={(region) => setPlace(place.country, region)}
-          />
-        </Suspense>
+        <RegionSelect
+          country={place.country}
+          label={t('recruited.region')}
+          unknown={t('facts:value.unknown')}
+          value={place.region ?? 'unknown'}
+          onChange={(region) => setPlace(place.country, region)}
+        />
       )}
     </Stack>
   );

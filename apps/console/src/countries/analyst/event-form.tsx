@@ -9,7 +9,7 @@ import { fieldError } from '../../shared/refusals/refusal.js';
 import { useLastRead } from '../../shared/ui/last-read.js';
 import { useDraft } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { RegionSelect } from './region-fields.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { ChangeImpact } from '../world/change-impact.js';
 
 type Event = components['schemas']['CountryEventDto'];

@@ -6,7 +6,7 @@ import { slugOf } from '../../shared/api/problem.js';
 import { useLastRead } from '../../shared/ui/last-read.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf, today } from '../../shared/form/fields.js';
-import { RegionSelect } from './region-fields.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { RecordedNotes } from './recorded-notes.js';
 
 /** Records an analyst's assessment of a region and its route (EV-06). It is added to the evidence of every return to that region. */

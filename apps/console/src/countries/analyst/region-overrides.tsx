@@ -7,7 +7,7 @@ import { optionsOf, reasonsField, today } from '../../shared/form/fields.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { RegionSelect } from './region-fields.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { ActionButton } from '../../shared/form/action-button.js';
 import type { Field, FormValues } from '../../shared/form/fields.js';

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf, toFormValues, today } from '../../shared/form/fields.js';
 import type { Field, FormValues, Option } from '../../shared/form/fields.js';
-import { RegionSelect } from '../analyst/region-fields.js';
+import { RegionSelect } from '../../shared/ui/region-fields.js';
 import type { Entry } from './entry-card.js';
 import type { Found } from './found.js';
 import { useSourceLabel } from './source-line.js';

@@ -16,21 +16,15 @@ const FOLLOWS_LEVEL = /\br\.(?:overall|individual)\b/;
 const reads = (condition: string, fact: string): boolean => new RegExp(`\\b${fact}\\b`).test(condition);
 
 /** Finds the safeguards that a fact decides, and the risk factors that it counts towards. Those factors trigger further safeguards. */
-function decidedBy({ safeguards, factors }: Rulebook, fact: string, codes: readonly string[] | undefined) {
+function decidedBy({ safeguards, factors }: Rulebook, fact: string) {
   const counted = factors.filter(({ condition }) => reads(condition, fact));
-  const decided = safeguards.filter(({ code, applies, met }) => codes?.includes(code) ?? (reads(applies, fact) || reads(met, fact)));
+  const decided = safeguards.filter(({ applies, met }) => reads(applies, fact) || reads(met, fact));
   const isCounted = counted.length > 0 && decided.length === 0;
   return { counted, decided: isCounted ? safeguards.filter(({ applies }) => FOLLOWS_LEVEL.test(applies)) : decided };
 }
 
-interface Props {
-  readonly fact: string;
-  /** The safeguards that the fact can decide in this case, if that is known. */
-  readonly codes?: readonly string[];
-}
-
 /** Explains which rules depend on an answer, with the rulebook's wording and sources. */
-export default function AffectedRules({ fact, codes }: Props) {
+export default function AffectedRules({ fact }: { readonly fact: string }) {
   const { t } = useTranslation('facts');
   const titleOf = useTitles();
   const { wordingOf, factorOf } = useRules();
@@ -38,7 +32,7 @@ export default function AffectedRules({ fact, codes }: Props) {
   return (
     <Loaded query={rulebook}>
       {(found) => {
-        const { counted, decided } = decidedBy(found, fact, codes);
+        const { counted, decided } = decidedBy(found, fact);
         if (counted.length + decided.length === 0) return <Text size="sm">{t('about.context')}</Text>;
         return (
           <List size="sm">

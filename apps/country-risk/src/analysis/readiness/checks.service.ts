@@ -3,7 +3,7 @@ import { dayOf, editionWithTreaties, regionMismatchReason } from '@safeguard/con
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId } from '@safeguard/platform';
+import { Clock, invalidField, newId } from '@safeguard/platform';
 import { CHECK_NAMES, CHECKS, recordOf } from '../../country/checks.js';
 import { ProfileChangeService } from '../../country/profile-change.service.js';
 import { ProfileService } from '../../country/profile.service.js';
@@ -37,7 +37,7 @@ function placesOf(check: string, { regions }: EventCheckDto, countries: readonly
     others.length > 0
       ? ['must be left out for several countries']
       : regions.flatMap((region) => regionMismatchReason(country, region) ?? []);
-  if (detail !== undefined) throw new FieldProblems([{ pointer: `#/${check}/regions`, rule: 'region', detail }]);
+  if (detail !== undefined) throw invalidField(`#/${check}/regions`, 'region', detail);
   return regions;
 }
 
@@ -74,8 +74,7 @@ export class ChecksService {
     const { countries } = form;
     const forEachCountry = <T>(items: readonly T[]) => countries.flatMap((country) => items.map((item) => ({ ...item, country })));
     const entries = forEachCountry(entriesOf(form, dayOf(this.clock.now())));
-    if (entries.length === 0)
-      throw new FieldProblems([{ pointer: '#', rule: 'no-check', detail: `must answer at least one of ${CHECK_NAMES.join(', ')}` }]);
+    if (entries.length === 0) throw invalidField('#', 'no-check', `must answer at least one of ${CHECK_NAMES.join(', ')}`);
     const warnings = forEachCountry(warningsOf(form));
     return this.transactions.answer(caller, async (tx) => {
       const entryId = newId();

@@ -3,7 +3,7 @@ import { dayOf, HOUR_MS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { IsNull, MoreThan } from 'typeorm';
 import { isSameEdition } from '../../country/edition-extension.js';
 import type { EditionKey } from '../../country/edition-extension.js';
@@ -26,7 +26,7 @@ const LAPSES_AFTER_MS = 72 * HOUR_MS;
 
 type Extendable = AnnualEdition & { readonly next: NonNullable<AnnualEdition['next']> };
 
-const refused = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/edition', rule, detail }]);
+const refused = (rule: string, detail: string): FieldProblems => invalidField('#/edition', rule, detail);
 
 const pendingFor = (edition: AnnualEdition, pending: readonly EditionExtensionEntity[]): EditionExtensionEntity | undefined =>
   pending.find((one) => isSameEdition(one, edition) && one.months === edition.next?.months);

@@ -3,7 +3,7 @@ import { dayOf, isUuid, regionContains, regionMismatchReason } from '@safeguard/
 import type { Caller } from '@safeguard/identity';
 import { badCursor, decodeCursor, readPage, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, invalidField, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../../country/profile-change.service.js';
 import { withExpiry, timingOf } from '../../country/profile.js';
 import { RegionOverrideService } from '../../country/region-override.service.js';
@@ -214,7 +214,7 @@ type CheckedEvent = Omit<CountryEventDto, 'region' | 'until'> & { readonly regio
 
 function checkedEvent({ country, region, flag, value, source, from, until }: CountryEventDto): CheckedEvent {
   checkRegion(country, region ?? null);
-  if (until != null && until < from) throw new FieldProblems([{ pointer: '#/until', rule: 'day', detail: 'must not be before from' }]);
+  if (until != null && until < from) throw invalidField('#/until', 'day', 'must not be before from');
   return { country, region: region ?? null, flag, value, source, from, until: until ?? null };
 }
 
@@ -238,7 +238,7 @@ async function requireUnconfirmedFlag(tx: Tx, eventId: string, at: Date): Promis
  */
 export function checkRegion(country: string, region: string | null): void {
   const detail = region === null ? null : regionMismatchReason(country, region);
-  if (detail !== null) throw new FieldProblems([{ pointer: '#/region', rule: 'region', detail }]);
+  if (detail !== null) throw invalidField('#/region', 'region', detail);
 }
 
 /**
@@ -248,9 +248,7 @@ export function checkRegion(country: string, region: string | null): void {
 async function requireCrisis(tx: Tx, { country, region, from, until }: CountryEventDto): Promise<void> {
   const inCrisis = await regionsInCrisis(tx, country, from, until ?? null);
   if (inCrisis.some((each) => each === null || region == null || regionContains(each, region) !== 'no')) return;
-  throw new FieldProblems([
-    { pointer: '#/flag', rule: 'crisis-first', detail: 'requires a crisisEvent for this location and period: enter that first' },
-  ]);
+  throw invalidField('#/flag', 'crisis-first', 'requires a crisisEvent for this location and period: enter that first');
 }
 
 /**

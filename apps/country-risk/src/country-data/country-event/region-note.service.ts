@@ -3,7 +3,7 @@ import { addDays, dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { countryCode } from '../../country/country.service.js';
 import { ProfileChangeService } from '../../country/profile-change.service.js';
 import { requireSameRequester, SecondAnalystService } from '../../country/second-analyst.service.js';
@@ -17,7 +17,7 @@ import type { SignedNote } from './region-note.queries.js';
 
 const NO_END_REQUEST = { endAskedBy: null, endAskedPerson: null, endAskedReason: null, endAskedAt: null };
 
-const wrongDate = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/dated', rule, detail }]);
+const wrongDate = (rule: string, detail: string): FieldProblems => invalidField('#/dated', rule, detail);
 
 /**
  * Manages regional assessments (EV-06). They are added to the evidence of every review for that place, and an adverse one blocks every

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import type { DestinationRules } from '../../rulebook/rulebook-content.js';
 import { disagreements, loadSources } from './source/load-sources.js';
 import type { Sources } from './source/load-sources.js';
@@ -27,7 +27,7 @@ export class SourcesService {
     const source = this.sources.byName.get(name);
     if (source !== undefined) return source;
     const names = [...this.sources.byName.keys()].join(', ');
-    throw new FieldProblems([{ pointer: '#/source', rule: 'source', detail: `must be one of ${names}` }]);
+    throw invalidField('#/source', 'source', `must be one of ${names}`);
   }
 
   /** Returns the description with this name, if its indicators agree with the rulebook in force. */

@@ -3,7 +3,7 @@ import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { ProfileChangeService } from '../../country/profile-change.service.js';
 import { ProfileService } from '../../country/profile.service.js';
 import { SecondAnalystService } from '../../country/second-analyst.service.js';
@@ -55,7 +55,7 @@ export class PublisherService {
     const proposedAt = this.clock.now();
     if (edition.parsed.values.every(({ referenceEnd }) => staleOn(referenceEnd, staleAfterMonths) <= dayOf(proposedAt))) {
       const detail = 'every value of this edition would already be stale: check the period, or allow more months';
-      throw new FieldProblems([{ pointer: '#/staleAfterMonths', rule: 'all-stale', detail }]);
+      throw invalidField('#/staleAfterMonths', 'all-stale', detail);
     }
     return this.transactions.answer(caller, async (tx) => {
       await tx.getRepository(AddedPublisher).insert({

@@ -3,7 +3,7 @@ import { addDays, dayOf, regionMismatchReason } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, invalidField, newId, Problem } from '@safeguard/platform';
 import { countryCode } from '../../country/country.service.js';
 import { PassageService } from '../report/passage.service.js';
 import { MAX_ENTRIES } from './brief-entry.js';
@@ -19,7 +19,6 @@ export interface ReadEntry {
   readonly revision: number;
 }
 
-const invalid = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 const noSuchEntry = (): Problem => new Problem('not-found', 404, 'This country’s brief has no such entry, or it was removed.');
 
 /** Analysts' changes to a brief. They change no risk level, so one analyst is enough. */
@@ -38,7 +37,7 @@ export class BriefEditingService {
       const at = this.clock.now();
       const entryId = newId();
       if ((await entriesOf(tx, country)).length >= MAX_ENTRIES)
-        throw invalid('#', 'brief-full', `must not exceed the brief's limit of ${String(MAX_ENTRIES)} entries: remove one first`);
+        throw invalidField('#', 'brief-full', `must not exceed the brief's limit of ${String(MAX_ENTRIES)} entries: remove one first`);
       await insertEntry(tx, entryId, country, await this.checkedContent(tx, country, input), caller.userId, at);
       await recordAudit(tx, { action: 'brief.add', caller, subject: country, detail: { entryId, topic: input.topic } }, at);
       return this.viewOf(tx, entryId);
@@ -99,15 +98,15 @@ export class BriefEditingService {
     const passageIds = input.passageIds ?? [];
     const outsideSource = input.outsideSource ?? null;
     const mismatch = region === null ? null : regionMismatchReason(country, region);
-    if (mismatch !== null) throw invalid('#/region', 'region', mismatch);
+    if (mismatch !== null) throw invalidField('#/region', 'region', mismatch);
     if (passageIds.length === 0 && outsideSource === null)
-      throw invalid('#/passageIds', 'no-source', 'must name at least one passage, unless outsideSource is given');
+      throw invalidField('#/passageIds', 'no-source', 'must name at least one passage, unless outsideSource is given');
     // East of Greenwich it may already be tomorrow.
     if (outsideSource !== null && outsideSource.publishedOn > addDays(dayOf(this.clock.now()), 1))
-      throw invalid('#/outsideSource/publishedOn', 'day', 'must not be in the future');
+      throw invalidField('#/outsideSource/publishedOn', 'day', 'must not be in the future');
     const found = await this.passages.find(tx, passageIds);
     if (found.filter(({ report }) => report.countries.includes(country)).length < passageIds.length)
-      throw invalid('#/passageIds', 'foreign-passage', `must name only passages of reports on ${country}`);
+      throw invalidField('#/passageIds', 'foreign-passage', `must name only passages of reports on ${country}`);
     return { topic: input.topic, region, kind: input.kind ?? 'evidence', text: input.text, passageIds, outsideSource };
   }
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { addDays, dayOf, regionMismatchReason } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId } from '@safeguard/platform';
 import { countryCode } from '../../country/country.service.js';
 import { digestOf } from '../../rulebook/canonical.js';
 import { PassageService } from '../report/passage.service.js';
@@ -14,7 +14,7 @@ import { entriesOf, everyEntryOf, insertImported } from './brief.queries.js';
 function refuseUnfit(file: BriefFileDto, country: string, latestDay: string): void {
   if (file.country !== country) {
     const detail = `must be ${country}: this is the brief for ${file.country}, so import it on that country's page`;
-    throw new FieldProblems([{ pointer: '#/country', rule: 'other-country', detail }]);
+    throw invalidField('#/country', 'other-country', detail);
   }
   const problems = file.entries.flatMap(({ region, sources }, index) => {
     const entry = `#/entries/${String(index)}`;
@@ -61,7 +61,7 @@ export class BriefExchangeService {
       const entries = file.entries.map(importedEntry).filter(({ digest }) => !known.has(digest));
       if (stored.filter(({ isRemoved }) => !isRemoved).length + entries.length > MAX_ENTRIES) {
         const detail = `must not exceed the brief's limit of ${String(MAX_ENTRIES)} entries: remove some from the brief or the file`;
-        throw new FieldProblems([{ pointer: '#/entries', rule: 'brief-full', detail }]);
+        throw invalidField('#/entries', 'brief-full', detail);
       }
       // Entries of the same instant are listed by id, so ascending ids keep the file's order.
       const ids = entries.map(() => newId()).sort();

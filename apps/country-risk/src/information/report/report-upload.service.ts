@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { DAY_MS, dayOf } from '@safeguard/contracts';
 import { Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, invalidField, Problem } from '@safeguard/platform';
 import { Semaphore } from 'async-mutex';
 import type { ReadFile, ReportText } from '../reading/passage.js';
 import { RefusedReport } from '../reading/refused-report.js';
@@ -18,7 +18,7 @@ import { isInUse } from './report.js';
 import type { Report, ReportDescription } from './report.js';
 import { ReportService } from './report.service.js';
 
-const invalid = (field: string, rule: string, detail: string): Problem => new FieldProblems([{ pointer: `?${field}`, rule, detail }]);
+const invalid = (field: string, rule: string, detail: string): Problem => invalidField(`?${field}`, rule, detail);
 
 const checksumOf = (file: Buffer): string => createHash('sha256').update(file).digest('hex');
 

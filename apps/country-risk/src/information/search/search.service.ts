@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems } from '@safeguard/platform';
+import { Clock, invalidField } from '@safeguard/platform';
 import type { BriefEntryView } from '../brief/brief.dto.js';
 import { BriefService } from '../brief/brief.service.js';
 import { PassageService } from '../report/passage.service.js';
@@ -46,8 +46,7 @@ export class SearchService {
   search(caller: AccessContext, country: string, asked: PassageSearchDto): Promise<PassageSearchView> {
     const question = asked.q?.trim() ?? '';
     const topic = asked.topic ?? undefined;
-    if (question === '' && topic === undefined)
-      throw new FieldProblems([{ pointer: '#/q', rule: 'is-not-empty', detail: 'Give a question in q, a topic, or both.' }]);
+    if (question === '' && topic === undefined) throw invalidField('#/q', 'is-not-empty', 'Give a question in q, a topic, or both.');
     return this.transactions.run(caller, async (tx) => {
       const reports = (await this.reports.ofCountry(tx, country)).filter(isInUse);
       const { concepts, stopWords } = await this.questions.analyse(tx, question, topic, reports);

@@ -3,7 +3,7 @@ import { addDaysTo, isCallPending, MAX_CALL_DAYS_AHEAD } from '@safeguard/contra
 import { isPartner } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import type { NewAct } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
@@ -43,7 +43,7 @@ function requireComingTimes(times: readonly string[], now: Date): string[] {
   const wrong = instants.findIndex((at) => at <= now || at > addDaysTo(now, MAX_CALL_DAYS_AHEAD));
   if (wrong < 0) return [...new Set(instants.map((at) => at.toISOString()))].sort();
   const detail = `must be in the future, and within ${String(MAX_CALL_DAYS_AHEAD)} days`;
-  throw new FieldProblems([{ pointer: `#/proposedTimes/${String(wrong)}`, rule: 'call-time', detail }]);
+  throw invalidField(`#/proposedTimes/${String(wrong)}`, 'call-time', detail);
 }
 
 /**
@@ -89,7 +89,7 @@ export class CallService {
       const callAt = at.toISOString();
       if (at > call.now && call.proposal?.payload.proposedTimes?.includes(callAt) === true)
         return { kind: 'choose-call', payload: { confirmationId, callAt } };
-      throw new FieldProblems([{ pointer: '#/callAt', rule: 'call-choice', detail: 'must be a proposed time that has not passed' }]);
+      throw invalidField('#/callAt', 'call-choice', 'must be a proposed time that has not passed');
     });
   }
 

@@ -3,14 +3,14 @@ import { Directories } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import type { CounsellingOrganisationDto, CounsellingOrganisationView } from './counselling-organisation.dto.js';
 import { insertOrganisation, organisationsOf, removeOrganisation } from './counselling-organisation.queries.js';
 
 const RIGHT = 'counselling-organisation.write';
 const MAX_ORGANISATIONS = 50;
 
-const refusedAddress = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/email', rule, detail }]);
+const refusedAddress = (rule: string, detail: string): FieldProblems => invalidField('#/email', rule, detail);
 
 /** Keeps each authority's list of the independent organisations that may be asked for an interview by link. */
 @Injectable()

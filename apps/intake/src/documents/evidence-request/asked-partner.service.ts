@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { messageOf, PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
 import { RabbitMqClient } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
 import { findRequest } from './evidence-request.queries.js';
@@ -32,7 +32,7 @@ export class AskedPartnerService {
     const mayBeAsked = await this.mayBeAsked(caseRef, partnerId);
     if (mayBeAsked === undefined) return eligibilityUnknown();
     const detail = 'must be a partner in the directory that is not excluded from this case';
-    return mayBeAsked ? null : new FieldProblems([{ pointer: '#/partnerId', rule: 'partner-out', detail }]);
+    return mayBeAsked ? null : invalidField('#/partnerId', 'partner-out', detail);
   }
 
   /**

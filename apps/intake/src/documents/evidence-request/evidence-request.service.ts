@@ -4,7 +4,7 @@ import { Directories } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { ActionResult } from '../../case/act/case-act.service.js';
@@ -132,7 +132,7 @@ export class EvidenceRequestService {
   private rejectAuthorityAddress(email: string): void {
     if (!this.directories.includesAddress(email)) return;
     const detail = 'must not be an address of an authority whose staff sign in directly';
-    throw new FieldProblems([{ pointer: '#/email', rule: 'address-outside', detail }]);
+    throw invalidField('#/email', 'address-outside', detail);
   }
 
   private async send(tx: Tx, letterId: string): Promise<void> {
@@ -195,7 +195,7 @@ function validateRequest({ kinds, issuerRole, partnerId, part, dueOn, note, pers
 async function requirePersonsOnCase(tx: Tx, returnId: string, persons: readonly ConcernedPersonDto[]): Promise<void> {
   const refs = persons.map(({ personRef }) => personRef);
   if (refs.length === 0 || (await countPersons(tx, returnId, refs)) === refs.length) return;
-  throw new FieldProblems([{ pointer: '#/persons', rule: 'person-known', detail: 'must be persons of this return' }]);
+  throw invalidField('#/persons', 'person-known', 'must be persons of this return');
 }
 
 async function requireOriginContactAllowed(...asking: Parameters<typeof blockerToAsking>): Promise<void> {

@@ -6,7 +6,7 @@ import { RabbitMqClient } from '@safeguard/messaging';
 import type { PersonLanguage } from '@safeguard/contracts';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, invalidField, Problem } from '@safeguard/platform';
 import { redactFactNames } from '../../case/act/named-facts.js';
 import { notFound, requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { EvidenceFileService } from '../../documents/evidence-file/evidence-file.service.js';
@@ -120,9 +120,7 @@ export class SubjectExportService {
   private async subject(caller: Caller, caseRef: string, named: readonly string[]): Promise<Subject> {
     const subject = subjectAmong(await this.personsOf(caller, caseRef), named);
     if (subject !== undefined) return subject;
-    throw new FieldProblems([
-      { pointer: '?persons', rule: 'one-of-several', detail: 'must name one person for each case that concerns several' },
-    ]);
+    throw invalidField('?persons', 'one-of-several', 'must name one person for each case that concerns several');
   }
 
   /**

@@ -4,7 +4,7 @@ import type { ReferrerKind } from '@safeguard/contracts';
 import { isAllowed } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import type { Referral } from '../referral.entity.js';
 import { shippedStates } from './installation.loader.js';
 import type { Installation } from './installation.loader.js';
@@ -32,9 +32,7 @@ export class Mechanisms {
       throw new Problem('no-mechanism', 409, 'This installation has no referral mechanism. Ask its operator to configure one.');
     const mechanism = id === undefined && this.all.length === 1 ? this.all[0] : this.all.find((each) => each.id === id);
     if (mechanism !== undefined) return mechanism;
-    throw new FieldProblems([
-      { pointer: '#/mechanism', rule: 'is-in', detail: `must be one of ${this.all.map((each) => each.id).join(', ')}` },
-    ]);
+    throw invalidField('#/mechanism', 'is-in', `must be one of ${this.all.map((each) => each.id).join(', ')}`);
   }
 
   referrerKindOf({ organisation, roles }: Caller): ReferrerKind {

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import { mayReadContent, recordsOf } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import { setAsideAt } from '../identification/steps.js';
@@ -57,6 +57,6 @@ export class Printouts {
     const found = this.translations.get(language);
     if (found !== undefined) return found;
     const detail = `must be one of ${[...this.translations.keys()].join(', ')}; an operator can add a language with one translation file`;
-    throw new FieldProblems([{ pointer: '#/language', rule: 'is-in', detail }]);
+    throw invalidField('#/language', 'is-in', detail);
   }
 }

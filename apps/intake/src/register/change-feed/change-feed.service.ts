@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { decodeSerial, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, FieldProblems } from '@safeguard/platform';
+import { Clock, invalidField } from '@safeguard/platform';
 import { writeWorkbook } from '@safeguard/uploads';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { FEED_PAGE, MOST_IN_WORKBOOK } from './change-feed.dto.js';
@@ -51,7 +51,7 @@ export class ChangeFeedService {
     const { items } = await this.read(caller, { ...from, limit: limit ?? MOST_IN_WORKBOOK + 1 });
     if (items.length > MOST_IN_WORKBOOK) {
       const detail = `is required for more than ${String(MOST_IN_WORKBOOK)} cases: set it, and continue after the last row’s cursor`;
-      throw new FieldProblems([{ pointer: '?limit', rule: 'size', detail }]);
+      throw invalidField('?limit', 'size', detail);
     }
     const { header, rows } = changeTable(items, language);
     return writeWorkbook(header, rows);

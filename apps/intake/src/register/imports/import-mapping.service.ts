@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, problemValidationPipe, readJson } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, problemValidationPipe, readJson } from '@safeguard/platform';
 import type { Job, SourceReading } from '../jobs/job.js';
 import { ImportMappingDto } from './import-mapping.dto.js';
 import type { MappingQuery, SavedMappingView } from './import-mapping.dto.js';
@@ -56,9 +56,7 @@ export class ImportMappingService {
         .orUpdate(['mapping', 'saved_at'], ['organisation', 'name'])
         .execute();
       if ((await mappings.count()) > MAX_SAVED)
-        throw new FieldProblems([
-          { pointer: ':name', rule: 'size', detail: `at most ${String(MAX_SAVED)} mappings are saved: delete one first` },
-        ]);
+        throw invalidField(':name', 'size', `at most ${String(MAX_SAVED)} mappings are saved: delete one first`);
       return { name, mapping };
     });
   }
@@ -107,8 +105,7 @@ export class ImportMappingService {
     const saved = await this.transactions.run(caller, (tx) =>
       tx.getRepository(SavedMapping).findOneBy({ organisation: caller.organisation, name }),
     );
-    if (saved === null)
-      throw new FieldProblems([{ pointer: '?savedMapping', rule: 'not-found', detail: 'is not the name of a saved mapping' }]);
+    if (saved === null) throw invalidField('?savedMapping', 'not-found', 'is not the name of a saved mapping');
     return { ...saved.mapping, ...given };
   }
 }

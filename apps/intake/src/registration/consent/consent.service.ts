@@ -3,7 +3,7 @@ import { dayOf, SIDES } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import type { RecordedAct } from '../../case/act/act.service.js';
 import { CaseActService, changedSince } from '../../case/act/case-act.service.js';
@@ -93,13 +93,11 @@ async function requireGuardianConsent(
 ): Promise<void> {
   if (!given || isFromGuardian(caller, whose) || (departure !== null && code !== 'CN-03')) return;
   if (await isChild(tx, returnId, personRef))
-    throw new FieldProblems([
-      {
-        pointer: '#/whose',
-        rule: 'guardian-required',
-        detail: 'must be guardian: a child’s consent comes from the guardian, or a parent in that role',
-      },
-    ]);
+    throw invalidField(
+      '#/whose',
+      'guardian-required',
+      'must be guardian: a child’s consent comes from the guardian, or a parent in that role',
+    );
 }
 
 /**
@@ -108,9 +106,7 @@ async function requireGuardianConsent(
  */
 async function rejectConsentFromRemovedGuardian(tx: Tx, caller: Caller, row: ConsentRow, { whose }: ConsentDto): Promise<void> {
   if (row.given && isFromGuardian(caller, whose) && (await isGuardianRemovedSince(tx, row)))
-    throw new FieldProblems([
-      { pointer: '#/happenedAt', rule: 'consent-anew', detail: 'the guardian has since been removed (EV-19): obtain new consent' },
-    ]);
+    throw invalidField('#/happenedAt', 'consent-anew', 'the guardian has since been removed (EV-19): obtain new consent');
 }
 
 /**
@@ -121,13 +117,11 @@ async function rejectConsentForAnotherCountry(tx: Tx, snapshot: CaseSnapshot, ro
   if (row.code !== 'CN-03' || !row.given) return;
   if (typeof readCountry === 'string' && readCountry !== snapshot.current?.destinationCountry) throw changedSince(snapshot);
   if (!(await isForPresentCountry(tx, row)))
-    throw new FieldProblems([
-      {
-        pointer: '#/happenedAt',
-        rule: 'another-country',
-        detail: 'the destination was a different country at that time: obtain consent for the current one',
-      },
-    ]);
+    throw invalidField(
+      '#/happenedAt',
+      'another-country',
+      'the destination was a different country at that time: obtain consent for the current one',
+    );
 }
 
 /**
@@ -136,9 +130,7 @@ async function rejectConsentForAnotherCountry(tx: Tx, snapshot: CaseSnapshot, ro
  */
 function rejectConsentBeforeRefusal({ happenedAt }: ConsentDto, { at }: ConsentRow, refusedAt: Date): void {
   if (typeof happenedAt !== 'string')
-    throw new FieldProblems([
-      { pointer: '#/happenedAt', rule: 'dated-after-no', detail: 'is required because consent was previously refused' },
-    ]);
+    throw invalidField('#/happenedAt', 'dated-after-no', 'is required because consent was previously refused');
   if (at <= refusedAt)
     throw new Problem('word-of-the-person', 409, 'The person has refused since this consent was given. Obtain new consent.');
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { caseNumberDigits, isUuid } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { invalidField, newId, Problem } from '@safeguard/platform';
 import { plainText } from '@safeguard/values';
 import { subjectOf } from '../../case/act/alert-messages.js';
 import { closingOf } from '../../referral/file/referral-file.js';
@@ -23,7 +23,7 @@ const RIGHT = 'referral.link';
 type Change = Partial<Pick<ReferralMatch, 'status' | 'rejectedBy' | 'isSettled' | 'conflicts' | 'hasRetraction' | 'decidedAt'>>;
 
 const matchDecidedProblem = (detail: string): Problem => new Problem('match-decided', 409, detail);
-const invalidCaseProblem = (detail: string): Problem => new FieldProblems([{ pointer: '#/case', rule: 'not-found', detail }]);
+const invalidCaseProblem = (detail: string): Problem => invalidField('#/case', 'not-found', detail);
 
 function rejection(match: ReferralMatch, { userId }: Caller, now: Date): Change {
   if (match.status !== 'open') throw matchDecidedProblem('This match is already decided. To end a link, retract it.');

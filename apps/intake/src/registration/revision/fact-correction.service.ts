@@ -3,7 +3,7 @@ import type { FactName } from '@safeguard/contracts';
 import { mayDoPart } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { historyWithout } from './current-case.queries.js';
 import { correctableEntry, isAssessedSince, isOwnRecentEntry, statedValue, withoutEntries, withValues } from './mistaken-entries.js';
@@ -33,13 +33,12 @@ function markedEntries(history: readonly RecordedRevision[], patch: ReturnPatch,
   const entries = (patch.enteredInError ?? []).map((name, index) => {
     const entry = correctableEntry(history, name);
     if (entry !== undefined) return entry;
-    throw new FieldProblems([{ pointer: `#/enteredInError/${String(index)}`, rule: 'not-correctable', detail: NOT_CORRECTABLE }]);
+    throw invalidField(`#/enteredInError/${String(index)}`, 'not-correctable', NOT_CORRECTABLE);
   });
   if (entries.every((entry) => isOwnRecentEntry(entry, caller.userId, now))) return entries;
   const which = `an entry that another user made, or that is more than ${String(PROCESS_RULES.corrections.minutes)} minutes old`;
   if (!mayDoPart('correct-entry', caller.roles)) throw new Problem('senior-required', 403, `Ask a senior officer to correct ${which}.`);
-  if (patch.act.reasons === undefined)
-    throw new FieldProblems([{ pointer: '#/act/reasons', rule: 'reason-required', detail: `is required to correct ${which}` }]);
+  if (patch.act.reasons === undefined) throw invalidField('#/act/reasons', 'reason-required', `is required to correct ${which}`);
   return entries;
 }
 

@@ -3,7 +3,7 @@ import { FAMILY_TRACING } from '@safeguard/contracts';
 import { rolesFor } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { actingRole } from '../../case/act/acting-role.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
@@ -33,7 +33,7 @@ async function refuseOutdatedDecline(tx: Tx, returnId: string, { choice, happene
   if (choice !== 'declined-after-counselling' || happenedAt === undefined) return;
   if (await isSameReturnSince(tx, returnId, new Date(happenedAt))) return;
   const detail = 'the destination or the travellers have since changed: ask the person again';
-  throw new FieldProblems([{ pointer: '#/happenedAt', rule: 'act-time-too-early', detail }]);
+  throw invalidField('#/happenedAt', 'act-time-too-early', detail);
 }
 
 /**
@@ -57,9 +57,7 @@ export class ServiceChoiceService {
   choose(caller: Caller, caseRef: string, revision: number, dto: ServiceChoiceDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const role = actingRole(caller.roles, rolesFor('return.service-choice'));
     if ((role === 'officer' || role === 'senior-officer') && needsSignature(dto) && dto.document === undefined) {
-      throw new FieldProblems([
-        { pointer: '#/document', rule: 'document-required', detail: 'must give the reference of the statement signed after counselling' },
-      ]);
+      throw invalidField('#/document', 'document-required', 'must give the reference of the statement signed after counselling');
     }
     const { service, choice } = dto;
     const startsTracing = service === FAMILY_TRACING && choice === 'accepted';

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import type { ActKind } from '../../case/act/act-kind.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
@@ -123,7 +123,7 @@ export class AfterDepartureService {
       const parent = dto.parent ?? null;
       const separates = dto.separates ?? true;
       if (parent === null ? !separates : !familyAdults(snapshot, party).includes(parent))
-        throw new FieldProblems([{ pointer: '#/parent', rule: 'parent', detail: 'must be the return of another adult of this family' }]);
+        throw invalidField('#/parent', 'parent', 'must be the return of another adult of this family');
       const recorded = await this.acts.record(tx, snapshot, {
         kind: separates ? 'separate-family' : 'name-parent',
         caller,

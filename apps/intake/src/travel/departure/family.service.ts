@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
@@ -18,7 +18,7 @@ import { familyAdults } from './family.js';
 
 const RIGHT = 'return.tie-family';
 
-const refusal = (detail: string): FieldProblems => new FieldProblems([{ pointer: '#/with', rule: 'party', detail }]);
+const refusal = (detail: string): FieldProblems => invalidField('#/with', 'party', detail);
 
 /** Sends AL-37 only to monitors, not to the lawyer as usual, because a couple often shares a lawyer. */
 const monitorAlert = (snapshot: CaseSnapshot, reason: string, at: Date): object =>
@@ -40,13 +40,7 @@ export async function requireGuardianConsulted(
 ): Promise<void> {
   if (guardianHeard !== undefined) return;
   if (party.every((each) => !agesOf(each).concernsChild) && !(await familyElsewhere(tx, returnId)).concernsChild) return;
-  throw new FieldProblems([
-    {
-      pointer: '#/guardianHeard',
-      rule: 'guardian-heard',
-      detail: 'must state how the guardian was consulted, because a child is concerned',
-    },
-  ]);
+  throw invalidField('#/guardianHeard', 'guardian-heard', 'must state how the guardian was consulted, because a child is concerned');
 }
 
 /** Joins returns into a family group that must depart together (G-14), also after registration (docs/concepts/families.md). */
@@ -114,7 +108,7 @@ export class FamilyService {
       const childless = party.filter((each) => !agesOf(each).concernsChild);
       if (!familyAdults(snapshot, childless).includes(removedReturn)) {
         const detail = 'must be the return of another adult of this family, with no child on it';
-        throw new FieldProblems([{ pointer: '#/remove', rule: 'party', detail }]);
+        throw invalidField('#/remove', 'party', detail);
       }
       await requireGuardianConsulted(tx, snapshot, party, dto);
       const { actId } = await this.acts.record(tx, snapshot, {

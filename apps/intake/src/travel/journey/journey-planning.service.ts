@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import type { ActKind } from '../../case/act/act-kind.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
@@ -264,7 +264,7 @@ export class JourneyPlanningService {
     if (problems.length > 0) throw new FieldProblems(problems);
     const hours = itineraryTimes(legs);
     if (hours === null || hours.departsAt <= now) {
-      throw new FieldProblems([{ pointer: '#/legs/0/departsLocal', rule: 'departs-later', detail: 'must be in the future' }]);
+      throw invalidField('#/legs/0/departsLocal', 'departs-later', 'must be in the future');
     }
     return hours;
   }
@@ -305,9 +305,7 @@ const concernedBy = (returns: readonly string[] = [], before?: StoredJourney): C
  */
 function requireNoShow(snapshot: CaseSnapshot | undefined, departsAt: Date, now: Date): CaseSnapshot {
   if (snapshot === undefined || departsAt > now)
-    throw new FieldProblems([
-      { pointer: '#/noShow', rule: 'no-show', detail: 'must be a return on this journey, because the journey has started' },
-    ]);
+    throw invalidField('#/noShow', 'no-show', 'must be a return on this journey, because the journey has started');
   if (snapshot.departure !== null) throw new Problem('not-before-departure', 409, 'The departure of this return is already recorded.');
   return snapshot;
 }

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { invalidField, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
@@ -18,8 +18,6 @@ import { RECHECKS } from './recheck-kind.js';
 import type { RecheckDto } from './recheck.dto.js';
 import { awaitsNewEvidence } from './recheck.queries.js';
 
-const refusal = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
-
 /**
  * Rejects a passed check that the caller may not record. Any user may record a failure. A counsellor may pass only the consent check,
  * because they cannot see the rest of the case (docs/concepts/data-protection.md).
@@ -27,9 +25,9 @@ const refusal = (pointer: string, rule: string, detail: string): FieldProblems =
 async function refuseUnfoundedPass(tx: Tx, caller: Caller, snapshot: CaseSnapshot, { kind, personRef }: RecheckDto): Promise<void> {
   const isOfAuthority = snapshot.organisation === caller.organisation && caller.roles.some((role) => AUTHORITY.includes(role));
   if (kind !== 'consent' && !isOfAuthority)
-    throw refusal('#/kind', 'consent-only', 'must be confirmed by the authority; a counsellor may confirm only consent');
+    throw invalidField('#/kind', 'consent-only', 'must be confirmed by the authority; a counsellor may confirm only consent');
   if (await awaitsNewEvidence(tx, snapshot.returnId, kind, personRef ?? null))
-    throw refusal('#/outcome', 'paper-first', 'failed earlier: first record a new certificate (EV-17) or litigation record (EV-10)');
+    throw invalidField('#/outcome', 'paper-first', 'failed earlier: first record a new certificate (EV-17) or litigation record (EV-10)');
 }
 
 /** Records the pre-departure checks (G-11), by kind and by person. */
@@ -51,7 +49,7 @@ export class RecheckService {
     return this.cases.perform(caller, { caseRef, ...(fails ? {} : { revision }), right: 'return.recheck' }, async (tx, snapshot, now) => {
       const { kind, outcome, personRef } = dto;
       if (personRef !== undefined && (await this.cases.roleOf(tx, snapshot, personRef)) === undefined) {
-        throw new FieldProblems([{ pointer: '#/personRef', rule: 'person-of-return', detail: 'must be a person of this return' }]);
+        throw invalidField('#/personRef', 'person-of-return', 'must be a person of this return');
       }
       if (outcome === 'holds') {
         await refuseUnfoundedPass(tx, caller, snapshot, dto);

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Act, Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { invalidField, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import type { ActDetails } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
@@ -22,8 +22,6 @@ interface Answering {
   readonly confirmationId: string;
   readonly details?: ActDetails;
 }
-
-const invalid = (pointer: string, rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer, rule, detail }]);
 
 function journeyAsRead(journeys: readonly TakenJourney[], { journeyId, version }: AboutJourneyDto): TakenJourney {
   const journey = journeys.find((each) => each.journeyId === journeyId.toLowerCase());
@@ -55,7 +53,7 @@ export class PartnerAnswersService {
         throw new Problem('not-leading', 403, 'Only the lead partner can accept another receiver or a new arrival point.');
       const journey = journeyAsRead(await this.journeys.takenBy(tx, snapshot.returnId), dto);
       if (!(await this.isAsked(tx, snapshot, journey)))
-        throw invalid('#/journeyId', 'other-receiver', 'must be a journey with another receiver or a new arrival point');
+        throw invalidField('#/journeyId', 'other-receiver', 'must be a journey with another receiver or a new arrival point');
       const actId = await this.recordAnswer(tx, snapshot, journey, dto.answer, { caller, right, confirmationId: lead.confirmationId });
       await this.reception.alertWhileUnaccepted(tx, [snapshot], journey.journeyId, now);
       return { result: { actId } };
@@ -70,11 +68,11 @@ export class PartnerAnswersService {
       const toCall = partnersToCall(receptionOf(await this.reception.partners(tx, snapshot.caseRef)));
       const partner = toCall.find(({ partnerId }) => partnerId === dto.partnerId.toLowerCase());
       if (partner === undefined)
-        throw invalid('#/partnerId', 'partner-to-call', 'must be the lead or receiving partner, and have no account');
-      if (result === 'passed-on' && spokeTo == null) throw invalid('#/spokeTo', 'required', 'must say who took the call');
+        throw invalidField('#/partnerId', 'partner-to-call', 'must be the lead or receiving partner, and have no account');
+      if (result === 'passed-on' && spokeTo == null) throw invalidField('#/spokeTo', 'required', 'must say who took the call');
       const journey = journeyAsRead(await this.journeys.takenBy(tx, snapshot.returnId), dto);
       if (receiver != null && (result !== 'passed-on' || !partner.lead || !(await this.isAsked(tx, snapshot, journey))))
-        throw invalid(
+        throw invalidField(
           '#/receiver',
           'other-receiver',
           'is allowed only if you reached the lead partner and the journey has another receiver or a new arrival point',

@@ -4,7 +4,7 @@ import type { Language } from '@safeguard/contracts';
 import { organisationLanguages } from '@safeguard/identity';
 import { organisationIdOf } from '@safeguard/values';
 import type { Caller } from '@safeguard/identity';
-import { FieldProblems } from '@safeguard/platform';
+import { invalidField } from '@safeguard/platform';
 import { IssuerConfig } from '../../issuer.config.js';
 import type { NewInvitationDto } from './invitation.dto.js';
 
@@ -26,9 +26,7 @@ export class Addressees {
   complete(caller: Caller, dto: NewInvitationDto): AddressedInvitation {
     const organisation = dto.organisation ?? organisationIdOf(dto.organisationName ?? '');
     if (organisation === '')
-      throw new FieldProblems([
-        { pointer: '#/organisationName', rule: 'required', detail: 'must contain a letter or digit, unless organisation is given' },
-      ]);
+      throw invalidField('#/organisationName', 'required', 'must contain a letter or digit, unless organisation is given');
     const language = dto.language ?? this.languages.get(organisation) ?? this.sharedLanguage(caller, dto);
     return Object.assign({}, dto, { organisation, language });
   }

@@ -4,7 +4,7 @@ import { Directories, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodeId, readPage, recordAudit, Transactions } from '@safeguard/persistence';
 import type { PageRequest, Tx } from '@safeguard/persistence';
-import { CannotDecrypt, Clock, FieldProblems, newId, Problem, KeyFileCipher } from '@safeguard/platform';
+import { CannotDecrypt, Clock, invalidField, newId, Problem, KeyFileCipher } from '@safeguard/platform';
 import { createHash } from 'node:crypto';
 import { ACCOUNT_ID, ACCOUNT_PURPOSE } from '../account.js';
 import { findAccount } from '../account.queries.js';
@@ -63,7 +63,7 @@ export class Invitations {
     if (refusal !== null) throw new Problem('not-yours-to-invite', 403, 'You may not send this invitation.', { refusal });
     if (this.directories.includesAddress(dto.email)) {
       const detail = 'must not be an address of an authority whose staff sign in directly';
-      throw new FieldProblems([{ pointer: '#/email', rule: 'address-outside', detail }]);
+      throw invalidField('#/email', 'address-outside', detail);
     }
     const accountId = accountIdOf(caller, idempotencyKey);
     const access = this.accessOf({ accountId, roles: dto.roles, caseRef: dto.caseRef ?? null, referralId: dto.referralId ?? null });

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, KeyFileCipher } from '@safeguard/platform';
+import { Clock, invalidField, KeyFileCipher } from '@safeguard/platform';
 import { markOf } from './address-mark.js';
 import type { OnBehalfOf } from './case-access.client.js';
 import { stateOf } from './invitation.js';
@@ -38,7 +38,7 @@ export class Releases {
       if (!isSecond) throw notSecondApprover();
       if (stateOf(invitation, this.clock.now()) !== 'waiting') throw this.invitations.invitationOverProblem(invitation);
       if ((await this.addressMarkOf(invitation)) !== markOf(email))
-        throw new FieldProblems([{ pointer: '#/email', rule: 'address-invited', detail: 'must be the address that the link was sent to' }]);
+        throw invalidField('#/email', 'address-invited', 'must be the address that the link was sent to');
       await this.release(tx, caller, invitation);
       return this.invitations.view(caller, { ...invitation, releasedBy: caller.userId });
     });

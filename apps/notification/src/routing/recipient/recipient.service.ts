@@ -3,7 +3,7 @@ import { isTimeZone } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { changesBetween, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems } from '@safeguard/platform';
+import { Clock, invalidField } from '@safeguard/platform';
 import type { RecipientDto, RecipientView } from './recipient.dto.js';
 import { Recipient } from './recipient.entity.js';
 
@@ -29,7 +29,7 @@ export class RecipientService {
   /** Updates the caller's settings. Omitted fields stay unchanged. The change applies only to deliveries created afterwards. */
   change(caller: Caller, dto: RecipientDto): Promise<RecipientView> {
     if (dto.timeZone !== undefined && !isTimeZone(dto.timeZone)) {
-      throw new FieldProblems([{ pointer: '#/timeZone', rule: 'time-zone', detail: 'must be the IANA name of a time zone' }]);
+      throw invalidField('#/timeZone', 'time-zone', 'must be the IANA name of a time zone');
     }
     return this.transactions.answer(caller, async (tx) => {
       const known = await lockRecipient(tx, caller);

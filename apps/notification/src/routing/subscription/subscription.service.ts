@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { isLanguage } from '@safeguard/pages';
 import { lockName, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import { NotificationConfig } from '../../notification.config.js';
 import { RecipientService } from '../recipient/recipient.service.js';
 import type { Language } from '@safeguard/pages';
@@ -48,7 +48,7 @@ export class SubscriptionService {
       if (count >= MAX_SUBSCRIPTIONS)
         throw new Problem('too-many-subscriptions', 409, `You can have at most ${MAX_SUBSCRIPTIONS} subscriptions. Remove one first.`);
       if (dto.webhookId !== undefined && !(await this.addresses.isOwn(tx, dto.webhookId, caller))) {
-        throw new FieldProblems([{ pointer: '#/webhookId', rule: 'webhook', detail: 'must be a webhook of yours' }]);
+        throw invalidField('#/webhookId', 'webhook', 'must be a webhook of yours');
       }
       const row = await this.insert(tx, caller, dto, false);
       return viewOf(row, await this.addresses.urlsOfUser(tx, caller.organisation, caller.userId));

@@ -3,7 +3,7 @@ import { Commitments } from '@safeguard/audit';
 import type { Caller } from '@safeguard/identity';
 import { changesBetween, lockName, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, invalidField, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { WebhookClient } from '../../channel/webhook.client.js';
 import { DeliveryLog } from '../../delivery/delivery-log.service.js';
@@ -39,7 +39,7 @@ export class WebhookService {
 
   create(caller: Caller, { url }: WebhookDto): Promise<WebhookSecretView> {
     const refusal = this.client.refusalReason(url);
-    if (refusal !== null) throw new FieldProblems([{ pointer: '#/url', rule: 'webhook-address', detail: refusal }]);
+    if (refusal !== null) throw invalidField('#/url', 'webhook-address', refusal);
     return this.transactions.answer(caller, async (tx) => {
       const { organisation, userId, roles } = caller;
       // Without the lock, concurrent requests could together exceed the limit.

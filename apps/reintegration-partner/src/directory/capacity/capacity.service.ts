@@ -5,7 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { afterCommit, changesBetween, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, invalidField, Problem } from '@safeguard/platform';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { partnerAudience, attentionCleared, attentionRaised } from '../../support/support-request/support-messages.js';
 import type { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
@@ -153,7 +153,7 @@ const freeByDay = ({ days }: CapacityView): Readonly<Record<string, number>> =>
 
 function checkSpan({ from, to }: FreePlacesDto, today: string): void {
   const refuse = (pointer: string, rule: string, detail: string): never => {
-    throw new FieldProblems([{ pointer, rule, detail }]);
+    throw invalidField(pointer, rule, detail);
   };
   if (from === undefined) {
     if (to !== undefined) refuse('#/from', 'first-day', 'names the first of the days');

@@ -3,7 +3,7 @@ import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { changesBetween, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, invalidField, newId, Problem } from '@safeguard/platform';
 import { serviceView } from './partner-view.js';
 import type { ServiceShown } from './partner-view.js';
 import type { ServiceChangeDto, ServiceDto } from './partner.dto.js';
@@ -33,7 +33,7 @@ export class OfferedServicesService {
       const [only, ...others] = partner.places;
       const placeId = dto.placeId ?? (others.length === 0 ? only?.placeId : undefined);
       if (placeId === undefined || !partner.places.some((place) => place.placeId === placeId)) {
-        throw new FieldProblems([{ pointer: '#/placeId', rule: 'place', detail: 'must name a site of this partner' }]);
+        throw invalidField('#/placeId', 'place', 'must name a site of this partner');
       }
       const { code, places } = dto;
       const genders = dto.genders ?? [];

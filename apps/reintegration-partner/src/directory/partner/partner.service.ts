@@ -26,7 +26,7 @@ import {
   Transactions,
 } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, invalidField, newId, Problem } from '@safeguard/platform';
 import type { PartnerVetting } from '../../matching/candidate.js';
 import { DECLARATION_DAYS, isExcludedPartner, vettingBlockers } from '../../matching/partner-eligibility.js';
 import {
@@ -145,7 +145,7 @@ export class PartnerService {
     requireVetter(caller);
     const addedBy = isOperator(caller) ? null : caller.organisation;
     if (addedBy !== null && dto.organisation != null)
-      throw new FieldProblems([{ pointer: '#/organisation', rule: 'derived', detail: 'must be left out: it is derived from the name' }]);
+      throw invalidField('#/organisation', 'derived', 'must be left out: it is derived from the name');
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const partnerId = newId();
@@ -235,7 +235,7 @@ export class PartnerService {
       placeId === undefined ? [] : [{ ...placeOf(place), placeId, premises, moved: moved === true }],
     );
     if (known.length > 0 && (await updatePlaces(tx, partnerId, known)) !== known.length)
-      throw new FieldProblems([{ pointer: '#/places', rule: 'place', detail: 'names a place that this partner does not have there' }]);
+      throw invalidField('#/places', 'place', 'names a place that this partner does not have there');
   }
 
   /**

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { blurred, Clock, FieldProblems } from '@safeguard/platform';
+import { blurred, Clock, invalidField } from '@safeguard/platform';
 import { publishedDestinations } from './published-destinations.service.js';
 import type { DestinationStatisticsList } from './statistics.dto.js';
 import { destinationCounts, storeCounts, storedCounts, quartersOf } from './statistics.queries.js';
@@ -20,7 +20,7 @@ export class StatisticsService {
     const from = new Date(Date.UTC(year, number * 3 - 3, 1));
     const before = new Date(Date.UTC(year, number * 3, 1));
     if (before > this.clock.now()) {
-      throw new FieldProblems([{ pointer: '?quarter', rule: 'is-over', detail: 'must be a quarter that is over' }]);
+      throw invalidField('?quarter', 'is-over', 'must be a quarter that is over');
     }
     const counts = await this.transactions.run(SYSTEM, (tx) => this.finalCounts(tx, from));
     return { quarter, items: publishedDestinations(counts) };

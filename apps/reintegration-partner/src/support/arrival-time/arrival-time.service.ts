@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { SecondPersonCheck, Outbox } from '@safeguard/messaging';
 import { asSystem, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, Problem } from '@safeguard/platform';
+import { Clock, invalidField, Problem } from '@safeguard/platform';
 import { recordAnswer } from '../confirmation/answer-record.service.js';
 import { askedCase, caseOfRequest, requestNotFound } from '../confirmation/requested-case.service.js';
 import { answering } from '../confirmation/on-behalf.service.js';
@@ -222,10 +222,10 @@ export class ArrivalTimeService {
       const at = this.clock.now();
       const hour = await asSystem(tx, () => readArrivalTime(tx, each.caseRef));
       if (hour?.arrivesAt.getTime() !== Date.parse(arrivesAt) || !isAskedOf(lead, hour) || (hour.first && each.phase === 'departed')) {
-        throw new FieldProblems([{ pointer: '#/arrivesAt', rule: 'hour-planned', detail: 'must be the currently planned arrival time' }]);
+        throw invalidField('#/arrivesAt', 'hour-planned', 'must be the currently planned arrival time');
       }
       if (answer === 'accepted' && isAnyNew(lead.othersConditions, othersConditions)) {
-        throw new FieldProblems([{ pointer: '#/othersConditions', rule: 'conditions-read', detail: 'must be the current conditions' }]);
+        throw invalidField('#/othersConditions', 'conditions-read', 'must be the current conditions');
       }
       // An acceptance must name the active refusal, because otherwise it may be older than that refusal.
       const isRefused = hour.refusalId !== null && hour.confirmationId === lead.confirmationId;

@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, NotFoundOrDenied, Problem } from '@safeguard/platform';
+import { Clock, invalidField, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { ConcernService } from '../follow-up/concern.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
@@ -231,17 +231,14 @@ function arrivalRefusal(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, no
       'This arrival is already confirmed. Retract it, or report a concern if something is wrong.',
     );
   const at = new Date(dto.at);
-  if (isInFuture(at, now)) return new FieldProblems([{ pointer: '#/at', rule: 'not-in-future', detail: 'must not be in the future' }]);
-  if (at < arrival.departedAt)
-    return new FieldProblems([{ pointer: '#/at', rule: 'after-departure', detail: 'must not be before the departure' }]);
+  if (isInFuture(at, now)) return invalidField('#/at', 'not-in-future', 'must not be in the future');
+  if (at < arrival.departedAt) return invalidField('#/at', 'after-departure', 'must not be before the departure');
   if (arrival.byLiaison && !isPartnerStaff(caller, arrival) && dto.told === undefined)
-    return new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'must say who at the partner reported it, and how' }]);
+    return invalidField('#/told', 'on-behalf', 'must say who at the partner reported it, and how');
   if (arrival.state === 'called-off' && dto.condition === 'not-met')
     return new Problem('arrival-called-off', 409, 'The journey was cancelled, so no arrival is expected.');
   const wouldConfirm = arrival.state !== 'called-off' && dto.condition !== 'not-met' && dto.handoverAccepted !== false;
   if (wouldConfirm && arrival.handoverRefusedAt !== null && at < arrival.handoverRefusedAt)
-    return new FieldProblems([
-      { pointer: '#/at', rule: 'after-refused-handover', detail: 'must not be before the handover that was refused' },
-    ]);
+    return invalidField('#/at', 'after-refused-handover', 'must not be before the handover that was refused');
   return null;
 }

@@ -1,6 +1,6 @@
 import { daysBetween, LONGEST_COVER_DAYS, LONGEST_HOST_DAYS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { FieldProblems, invalidField, Problem } from '@safeguard/platform';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import type { AnswerDetails } from './accepted-answer.js';
 import type { Answering } from './answer-access.js';
@@ -15,7 +15,7 @@ export function daysProblem({ coversFrom, coversTo }: Days, most = LONGEST_COVER
   const days = daysBetween(coversFrom, coversTo);
   if (days >= 0 && days <= most) return undefined;
   const longest = `must be at most ${LONGEST_COVER_DAYS} days after coversFrom, or ${LONGEST_HOST_DAYS} for a host request`;
-  return new FieldProblems([{ pointer: '#/coversTo', rule: 'covers-to', detail: days < 0 ? 'must not be before coversFrom' : longest }]);
+  return invalidField('#/coversTo', 'covers-to', days < 0 ? 'must not be before coversFrom' : longest);
 }
 
 export function checkDays(days: Days, most?: number): void {
@@ -36,7 +36,7 @@ export function withinHostRequest(answer: AnswerDetails, { host, window }: Suppo
 export function answering(caller: Caller, onBehalf: { readonly partnerId: string } | undefined): Answering {
   const isLiaison = caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
   if (isLiaison && onBehalf === undefined) {
-    throw new FieldProblems([{ pointer: '#/onBehalf', rule: 'on-behalf', detail: 'must name the partner and who gave its answer' }]);
+    throw invalidField('#/onBehalf', 'on-behalf', 'must name the partner and who gave its answer');
   }
   if (!caller.roles.includes('partner-liaison') && onBehalf !== undefined) {
     throw new Problem('forbidden', 403, 'Only a liaison can answer on behalf of another organisation.');

@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { NoAnswer, RabbitMqClient } from '@safeguard/messaging';
 import { asSystem, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, encryptFor, FieldProblems, newId, Problem } from '@safeguard/platform';
+import { Clock, encryptFor, invalidField, newId, Problem } from '@safeguard/platform';
 import { PauseService } from '../support-request/pause.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { attentionRaised } from '../support-request/support-messages.js';
@@ -62,7 +62,7 @@ export class WarningService {
   async prepareFor(caller: Caller, requestId: string, dto: WithdrawalDto): Promise<PendingWarning | undefined> {
     if (dto.reason === 'safety') return this.prepare(caller, requestId, dto);
     if (isBlank(dto.statement ?? '')) return undefined;
-    throw new FieldProblems([{ pointer: '#/statement', rule: 'forbidden', detail: 'is allowed only with the reason safety' }]);
+    throw invalidField('#/statement', 'forbidden', 'is allowed only with the reason safety');
   }
 
   /** Stores and publishes a warning. `replan` runs while the request is paused, but before the remaining partners are told so. */

@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotFoundOrDenied } from '@safeguard/platform';
+import { Clock, invalidField, newId, NotFoundOrDenied } from '@safeguard/platform';
 import { isPartnerStaff, mayReportFor } from '../arrival/reporting-rights.js';
 import { authorityAudience, partnerAudience, attentionRaised } from '../support-request/support-messages.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
@@ -50,7 +50,7 @@ export class ConcernService {
     if (followed === undefined || reporter === undefined)
       throw new NotFoundOrDenied('The case was not found, or your organisation does not support it.');
     if (!isPartnerStaff(caller, reporter) && told === undefined) {
-      throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'must say who at the partner reported it, and how' }]);
+      throw invalidField('#/told', 'on-behalf', 'must say who at the partner reported it, and how');
     }
     const concernId = newId();
     await tx.getRepository(Concern).insert({

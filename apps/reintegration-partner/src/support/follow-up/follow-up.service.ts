@@ -4,7 +4,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodePosition, optionalCursor, readPage, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotFoundOrDenied } from '@safeguard/platform';
+import { Clock, invalidField, newId, NotFoundOrDenied } from '@safeguard/platform';
 import type { PageQuery, Portions } from '@safeguard/platform';
 import { isPartnerStaff, mayReportFor } from '../arrival/reporting-rights.js';
 import { numberOf } from '../support-request/offer-view.js';
@@ -92,7 +92,7 @@ export class FollowUpService {
    */
   async report(caller: Caller, followUpId: string, dto: FollowUpReportDto): Promise<FollowUpReportView> {
     const against = contradiction(dto);
-    if (against !== null) throw new FieldProblems([{ pointer: '#/contact', rule: 'contradiction', detail: against }]);
+    if (against !== null) throw invalidField('#/contact', 'contradiction', against);
     return this.transactions.answer(caller, async (tx) => {
       const [caseRef] = await asSystem(tx, () => lockCaseKeysOf(tx, [{ followUpId }]));
       const notFound = new NotFoundOrDenied('The follow-up was not found, or it is not assigned to your organisation.');
@@ -260,7 +260,7 @@ export class FollowUpService {
 
 function requireSource(caller: Caller, partner: Parameters<typeof isPartnerStaff>[1], { told }: FollowUpReportDto): void {
   if (isPartnerStaff(caller, partner) || told !== undefined) return;
-  throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'must say who at the partner reported it, and how' }]);
+  throw invalidField('#/told', 'on-behalf', 'must say who at the partner reported it, and how');
 }
 
 /**

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { FieldProblems, Problem } from '@safeguard/platform';
+import { FieldProblems, invalidField, Problem } from '@safeguard/platform';
 import { isInFuture } from '../arrival/report-time.js';
 import { reportableFrom } from './due-dates.js';
 import { indicatesDanger, wasNotReached } from './follow-up-findings.js';
@@ -73,7 +73,7 @@ export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, { own, 
 
 function misdated(dto: FollowUpReportDto, from: Date, now: Date): FieldProblems | null {
   if (typeof dto.happenedAt !== 'string' || wasNotReached(dto)) return null;
-  const refusal = (rule: string, detail: string): FieldProblems => new FieldProblems([{ pointer: '#/happenedAt', rule, detail }]);
+  const refusal = (rule: string, detail: string): FieldProblems => invalidField('#/happenedAt', rule, detail);
   if (isInFuture(new Date(dto.happenedAt), now)) return refusal('not-in-future', 'must not be in the future');
   return reachedAtOf(dto, now) < from
     ? refusal('contact-too-old', `must not be before ${from.toISOString()}: reach the person again`)

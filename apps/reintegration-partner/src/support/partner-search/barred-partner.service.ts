@@ -5,7 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, NotFoundOrDenied } from '@safeguard/platform';
+import { Clock, invalidField, NotFoundOrDenied } from '@safeguard/platform';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import {
@@ -90,8 +90,7 @@ export class BarredPartnerService {
       const each = caseRef === undefined ? undefined : (await this.cases.lock(tx, [caseRef])).get(caseRef);
       if (each?.authority !== caller.organisation)
         throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
-      if ((await namesOf(tx, [partnerId])).size === 0)
-        throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
+      if ((await namesOf(tx, [partnerId])).size === 0) throw invalidField('#/partnerId', 'partner', 'must be a partner of the directory');
       const barred = next(await barsOf(tx, each.caseRef));
       const about = { caseRef: each.caseRef, partnerId };
       await asSystem(tx, () => setBarred(tx, each.caseRef, barred, this.clock.now()));

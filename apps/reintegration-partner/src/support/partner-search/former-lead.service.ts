@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, FieldProblems, NotFoundOrDenied } from '@safeguard/platform';
+import { Clock, invalidField, NotFoundOrDenied } from '@safeguard/platform';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { caseOfRequest, formerLeadOf } from './matching.queries.js';
@@ -26,9 +26,7 @@ export class FormerLeadService {
       if (each?.authority !== caller.organisation)
         throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
       if ((await asSystem(tx, () => formerLeadOf(tx, each.caseRef))) !== partnerId)
-        throw new FieldProblems([
-          { pointer: '#/partnerId', rule: 'former-lead', detail: 'must be the former lead partner that still has access' },
-        ]);
+        throw invalidField('#/partnerId', 'former-lead', 'must be the former lead partner that still has access');
       const at = this.clock.now();
       await asSystem(tx, () => this.effects.releaseFormerLead(tx, each, partnerId, at));
       const detail = { supportRequestId: each.requestId, partnerId };

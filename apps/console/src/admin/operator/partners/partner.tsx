@@ -19,21 +19,13 @@ import { useOrganisationName } from '../../../shared/ui/organisations.js';
 import { Page } from '../../../shared/ui/page.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { TextList } from '../../../shared/ui/text-list.js';
-import { statusOf } from './partner-status.js';
+import { statusOf, VETTING_DATES } from './partner-status.js';
 import { Places } from './places.js';
 import { ProposedChange } from './proposed-change.js';
 
 type Partner = components['schemas']['PartnerViewDto'];
 type Change = components['schemas']['PartnerChangeDto'];
 
-/** The dates on which a vetting depends. */
-const VETTING_DATES = [
-  'vettingExpiresOn',
-  'registrationExpiresOn',
-  'codeOfConductOn',
-  'dataProtectionUntil',
-  'conflictDeclaredOn',
-] as const;
 const OBSTACLES = [
   'suspended',
   'not-vetted',

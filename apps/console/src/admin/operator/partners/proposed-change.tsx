@@ -6,17 +6,11 @@ import { comma, useFormat } from '../../../shared/ui/format.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
 import { TextList } from '../../../shared/ui/text-list.js';
+import { VETTING_DATES } from './partner-status.js';
 
 type Partner = components['schemas']['PartnerViewDto'];
 type PartnerProposal = components['schemas']['ProposedChangeDto'];
 
-const VETTING_DATES = [
-  'vettingExpiresOn',
-  'registrationExpiresOn',
-  'codeOfConductOn',
-  'dataProtectionUntil',
-  'conflictDeclaredOn',
-] as const;
 const FLAGS = ['hasAccount', 'childLicensed', 'childPolicy', 'childStaffVetted'] as const;
 const CONTACT = ['contactEmail', 'contactPhone'] as const;
 

@@ -1,6 +1,6 @@
 import { Button, Group, NativeSelect, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
-import { lazy, Suspense, useState } from 'react';
+import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { exampleDay } from '../../../shared/form/typed-day.js';
 import { useFacts } from '../../../shared/facts/facts.js';
@@ -12,13 +12,12 @@ import { useEdits } from '../../../shared/form/use-edits.js';
 import { LanguageSelect } from '../../../shared/ui/language-select.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { SideNote } from '../../../shared/ui/notes.js';
+import { RegionSelect } from '../../../shared/ui/region-fields.js';
 import { SearchedSelect } from '../../../shared/ui/searched-select.js';
 import { EarliestDaysOfNewReturn } from '../../journey/earliest-days.js';
 import { Companions } from './companions.js';
 import { mayBeShort, withNationalities } from './return-form-values.js';
 import type { ReturnFormValues } from './return-form-values.js';
-
-const RegionSelect = lazy(async () => ({ default: (await import('../../../shared/ui/region-select.js')).RegionSelect }));
 
 const BASES = ['voluntary', 'assisted-voluntary', 'forced'] as const;
 
@@ -75,17 +74,15 @@ function PlannedReturnFields(props: FieldsProps) {
         />
         <div>
           {typed.destinationCountry !== '' && (
-            <Suspense>
-              <RegionSelect
-                country={typed.destinationCountry}
-                label={nameOf('destinationRegion')}
-                error={fieldError(error, '#/facts/destinationRegion')}
-                unknown={t('unknown')}
-                none=""
-                value={typed.destinationRegion}
-                onChange={(destinationRegion) => type({ ...typed, destinationRegion })}
-              />
-            </Suspense>
+            <RegionSelect
+              country={typed.destinationCountry}
+              label={nameOf('destinationRegion')}
+              error={fieldError(error, '#/facts/destinationRegion')}
+              unknown={t('unknown')}
+              none=""
+              value={typed.destinationRegion}
+              onChange={(destinationRegion) => type({ ...typed, destinationRegion })}
+            />
           )}
         </div>
         <TextInput type="date" data-date="earliest" {...field('earliest', '#/travelWindow/earliest')} />

@@ -4,7 +4,7 @@ import { DAY_MS, dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { decodeId, optionalCursor, readPage, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
+import { Clock, invalidField, newId, Problem, Turns } from '@safeguard/platform';
 import { IsNull, LessThan } from 'typeorm';
 import { applyUsualCapacity } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
@@ -126,7 +126,7 @@ export class PartnerImportService {
     const partners = await this.transactions.run(caller, (tx) => exchangedPartners(tx, country ?? null, null, MAX_ORGANIZATIONS + 1));
     if (partners.length > MAX_ORGANIZATIONS) {
       const detail = `must leave at most ${String(MAX_ORGANIZATIONS)} organisations for one package; /api/partners/export gives all, page by page`;
-      throw new FieldProblems([{ pointer: '?country', rule: 'size', detail }]);
+      throw invalidField('?country', 'size', detail);
     }
     return writePackage(partners.map(writeOrganization));
   }
