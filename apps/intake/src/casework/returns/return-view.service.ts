@@ -24,7 +24,7 @@ import { outdatedEvidence } from '../../registration/evidence/evidence-on-file.j
 import { isForPlan } from '../../registration/evidence/evidence-scope.js';
 import { filledFacts, referralOwnedFacts } from '../../registration/referral-fill/filled.js';
 import { codedCases } from '../../registration/revision/case-file.service.js';
-import type { StoredCase } from '../../registration/revision/current-case.queries.js';
+import type { StoredCase } from '../../registration/revision/stored-case.js';
 import type { TaskFile } from '../tasks/task-file.js';
 import { taskFilesOf } from '../tasks/task-files.service.js';
 import { progressOf } from '../tasks/task-list.js';

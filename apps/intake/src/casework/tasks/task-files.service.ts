@@ -2,7 +2,7 @@ import { dayOf } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { evidenceOnFile } from '../../registration/evidence/evidence-on-file.js';
 import { codedCases } from '../../registration/revision/case-file.service.js';
-import type { StoredCase } from '../../registration/revision/current-case.queries.js';
+import type { StoredCase } from '../../registration/revision/stored-case.js';
 import type { TaskFile } from './task-file.js';
 import { loadTaskContexts } from './task.queries.js';
 

@@ -6,7 +6,7 @@ import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-v
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { loadCurrentCase, loadCurrentCases, encryptedPlaceReasons } from './current-case.queries.js';
-import type { StoredCase } from './current-case.queries.js';
+import type { StoredCase } from './stored-case.js';
 import { placesBesideInterviews } from './interview-places.queries.js';
 import type { CaseFile } from './next-revision.js';
 import type { PlaceOfRisk } from '../create/read-return.js';

@@ -1,42 +1,14 @@
-import type { CodedPerson, FactName, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
+import type { CodedPerson, FactName, Facts, ServiceCode } from '@safeguard/contracts';
 import { anyId } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { CaseHistory } from '../evidence/case-history.js';
 import { doubtsIn } from '../evidence/consent-doubts.js';
-import type { Doubt } from '../evidence/consent-doubts.js';
-import type { StoredEvidence } from '../evidence/evidence-on-file.js';
-import type { NewDanger, WithFactHistory } from '../evidence/new-risks.js';
 import { changedSituations, formerlyKnown, newDangersIn } from '../evidence/past-risks.js';
 import { FILLED_CONTENT } from '../referral-fill/filled-sql.js';
 import type { FilledContent } from '../referral-fill/filled.js';
 import { HISTORY_COLUMNS, caseHistoryOf, unretractedEvidence } from './case-history.queries.js';
 import type { HistoryRow } from './case-history.queries.js';
-
-/** The current revision as it is stored, with the encrypted parts still encrypted. */
-export interface StoredCase extends WithFactHistory {
-  readonly persons: readonly CodedPerson[];
-  readonly travelWindow: TravelWindow | null;
-  readonly addedServices: readonly ServiceCode[];
-  readonly excludedPlaces: readonly string[];
-  /** The day on which the person's first case was submitted. */
-  readonly submittedOn: string;
-  readonly evidence: readonly StoredEvidence[];
-  readonly evidenceEnds: Readonly<Record<string, string | null>>;
-  readonly newDangers: readonly NewDanger[];
-  readonly doubts: readonly Doubt[];
-  readonly disclosedBefore: boolean;
-  readonly filled?: FilledContent;
-  /** Whether the case has encrypted data that is not erased. */
-  readonly isSealed: boolean;
-  readonly identities: readonly {
-    readonly personRef: string;
-    readonly sealed: Buffer;
-    readonly firstNames: Buffer | null;
-    readonly firstBirthDate: Buffer | null;
-    readonly formerNumbers: Buffer | null;
-  }[];
-  readonly disclosure: { readonly revision: number; readonly sealed: Buffer } | null;
-}
+import type { StoredCase } from './stored-case.js';
 
 interface Row extends HistoryRow {
   return_id: string;
