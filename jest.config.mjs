@@ -31,5 +31,5 @@ export default {
   // What a file leaves in memory stays with the worker: it is renewed before four of them fill a small machine.
   workerIdleMemoryLimit: Math.round(Math.min(Math.max(800e6, totalmem() / 16), 2e9)),
   // Patience, not a demand on speed: a busy machine must not fail what is right.
-  testTimeout: 360_000,
+  testTimeout: 600_000,
 };

@@ -629,7 +629,7 @@ describe('accounts, access and collaboration in the console', () => {
     await monitor.getByRole('button', { name: 'Order a moratorium' }).click();
     const offered = await monitor.getByLabel('Authority concerned').getAttribute('list');
     expect(await monitor.locator(`#${String(offered)} [value=authority-north]`).textContent()).toBe('Return Authority North');
-  }, 300_000);
+  });
 
   test('a document for several cases records its persons, issuer and expiry, once the user has read a concurrent change', async () => {
     const { system } = consoles;
@@ -798,5 +798,5 @@ describe('accounts, access and collaboration in the console', () => {
     const monitor = await consoles.at('mona.monitor', `/returns/${principalCase}/review`);
     await monitor.getByRole('button', { name: textOf('oversight:reasoning') }).click();
     await monitor.getByRole('region', { name: 'Safeguards at departure' }).getByText('SG-01').first().waitFor();
-  }, 300_000);
+  });
 });

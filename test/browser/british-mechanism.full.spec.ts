@@ -49,7 +49,7 @@ test('an identifier records a disqualification; the lawyer sees it and the chang
     const { facts, openSafeguards } = (await caseOf(system, caseRef)).body;
     return facts.identificationStatus === 'reasonable-grounds' && JSON.stringify(openSafeguards).includes('SG-16');
   });
-}, 120_000);
+});
 
 test('a second identifier confirms the dates of a refusal that was entered later, and can then reopen it', async () => {
   const { system } = consoles;

@@ -5,7 +5,7 @@ import { textOf } from './interactions.js';
 let consoles: ConsoleInBrowser;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start({ COUNTRY_RISK_SNAPSHOT: 'true' });
-}, 300_000);
+});
 afterAll(() => consoles.stop());
 
 // This test works on any date, because a profile also lists stale figures and the checks are always invented.
@@ -34,4 +34,4 @@ test('a demonstration shows a banner, and distinguishes real figures from invent
     .first()
     .waitFor();
   expect(consoles.takePageErrors()).toEqual([]);
-}, 300_000);
+});

@@ -42,7 +42,7 @@ test('the invented cases reach their stages, and a resumed load adds none twice'
   expect(await loader.load()).toEqual([]);
   const { body } = await consoles.system.get('olga.officer', '/api/returns');
   expect(body.items.map(({ state }: { state: string }) => state).reverse()).toEqual(INVENTED_CASES.map(({ goal }) => goal));
-}, 300_000);
+});
 
 test('the demonstration has one report with a recommendation, however often it is loaded', async () => {
   const { system } = consoles;

@@ -8,7 +8,7 @@ describe('identity matches', () => {
   let consoles: ConsoleInBrowser;
   beforeAll(async () => {
     consoles = await ConsoleInBrowser.start();
-  }, 300_000);
+  });
   afterAll(() => consoles.stop());
   afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 

@@ -6,7 +6,6 @@ import { textOf } from './interactions.js';
 import { postOrThrow } from './officer-steps.js';
 import { chooseAction, nextStep, openSafeguard, openTab, safeguardLine } from './case-tabs.js';
 
-const TIMEOUT_MS = 300_000;
 /** An injection payload for free-text fields. It must be displayed as text and never executed. */
 const HOSTILE = '<img src=x onerror=alert(1)>';
 const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
@@ -15,7 +14,7 @@ describe('holds, waivers and families', () => {
   let consoles: ConsoleInBrowser;
   beforeAll(async () => {
     consoles = await ConsoleInBrowser.start();
-  }, TIMEOUT_MS);
+  });
   afterAll(() => consoles.stop());
   afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
   beforeEach(() => consoles.navigateAway());
@@ -164,145 +163,133 @@ describe('holds, waivers and families', () => {
     await files.waitFor({ state: 'detached' });
   });
 
-  test(
-    'needs two senior officers to waive a safeguard',
-    async () => {
-      const { system } = consoles;
-      const base = baselineCase(system, { facts: { debtOutstanding: 'yes' } }) as { evidence: { kind: string }[] };
-      const earlier = base.evidence.filter(({ kind }) => kind === 'EV-13').map((each) => ({ ...each, validFrom: dayFrom(system, -10) }));
-      const caseRef = await registerCase(system, { ...base, evidence: [...base.evidence, ...earlier] });
-      await waitForState(system, caseRef, 'blocked');
-      const [first, second] = await Promise.all(
-        (['sara.senior', 'selim.senior'] as const).map(async (user) => {
-          const page = await consoles.at(user, `/returns/${caseRef}/review`);
-          await openSafeguard(page, /^Debt/);
-          return page;
-        }),
-      );
-      await first!.getByRole('button', { name: 'Propose a waiver' }).click();
-      const records = first!.getByRole('group', { name: /^The two supporting counselling records/ }).getByRole('checkbox');
-      for (const index of [0, 1]) await records.nth(index).check();
-      await first!.getByLabel('Reference of the person’s written request').fill(`letter 12 ${HOSTILE}`);
-      await first!.getByLabel('How was the legal representative consulted?').fill(`By phone on Monday. ${HOSTILE}`);
-      await first!.getByLabel('Reasons for the waiver').fill(`The debt was paid off by a fund. ${HOSTILE}`);
-      expect(await accessibilityViolations(first!)).toEqual([]);
-      await first!.getByRole('button', { name: 'Add the first signature' }).click();
-      await first!.getByText(textOf('case:lift.waits')).waitFor();
-      // The second senior officer has the case open, and sees the proposed waiver there.
-      await second!
-        .getByText(/The debt was paid off by a fund/)
-        .first()
-        .waitFor();
-      await second!.getByLabel('Reasons for the waiver').fill('I read the request and the file for myself and agree.');
-      expect(await accessibilityViolations(second!)).toEqual([]);
-      await second!.getByRole('button', { name: 'Add the second signature' }).click();
-      await safeguardLine(second!, /^Debt/).waitFor({ state: 'detached' });
-      await waitForState(system, caseRef, 'awaiting-support');
-    },
-    TIMEOUT_MS,
-  );
+  test('needs two senior officers to waive a safeguard', async () => {
+    const { system } = consoles;
+    const base = baselineCase(system, { facts: { debtOutstanding: 'yes' } }) as { evidence: { kind: string }[] };
+    const earlier = base.evidence.filter(({ kind }) => kind === 'EV-13').map((each) => ({ ...each, validFrom: dayFrom(system, -10) }));
+    const caseRef = await registerCase(system, { ...base, evidence: [...base.evidence, ...earlier] });
+    await waitForState(system, caseRef, 'blocked');
+    const [first, second] = await Promise.all(
+      (['sara.senior', 'selim.senior'] as const).map(async (user) => {
+        const page = await consoles.at(user, `/returns/${caseRef}/review`);
+        await openSafeguard(page, /^Debt/);
+        return page;
+      }),
+    );
+    await first!.getByRole('button', { name: 'Propose a waiver' }).click();
+    const records = first!.getByRole('group', { name: /^The two supporting counselling records/ }).getByRole('checkbox');
+    for (const index of [0, 1]) await records.nth(index).check();
+    await first!.getByLabel('Reference of the person’s written request').fill(`letter 12 ${HOSTILE}`);
+    await first!.getByLabel('How was the legal representative consulted?').fill(`By phone on Monday. ${HOSTILE}`);
+    await first!.getByLabel('Reasons for the waiver').fill(`The debt was paid off by a fund. ${HOSTILE}`);
+    expect(await accessibilityViolations(first!)).toEqual([]);
+    await first!.getByRole('button', { name: 'Add the first signature' }).click();
+    await first!.getByText(textOf('case:lift.waits')).waitFor();
+    // The second senior officer has the case open, and sees the proposed waiver there.
+    await second!
+      .getByText(/The debt was paid off by a fund/)
+      .first()
+      .waitFor();
+    await second!.getByLabel('Reasons for the waiver').fill('I read the request and the file for myself and agree.');
+    expect(await accessibilityViolations(second!)).toEqual([]);
+    await second!.getByRole('button', { name: 'Add the second signature' }).click();
+    await safeguardLine(second!, /^Debt/).waitFor({ state: 'detached' });
+    await waitForState(system, caseRef, 'awaiting-support');
+  });
 
-  test(
-    'links a family and shows every stop before ending them',
-    async () => {
-      const { system } = consoles;
-      const [mother, child] = [await registerCase(system, baselineCase(system)), await registerCase(system, baselineCase(system))];
-      await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
-      const monitor = await consoles.at('mona.monitor', `/returns/${child}`);
-      await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
-      await monitor.getByLabel(textOf('case:stop.why')).fill('A court has ordered it.');
-      await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
-      await monitor.getByText(textOf('case:stop.done')).waitFor();
-      const page = await consoles.at('sara.senior', `/returns/${mother}`);
-      await chooseAction(page, 'family');
-      await page.getByLabel('Reference or file number of that return').fill(caseNumberOf(child));
-      await page.getByLabel('Describe what happened and why').fill('Mother and daughter, as their papers show.');
-      await page.getByRole('button', { name: 'Record this event' }).click();
-      await page.getByRole('link', { name: caseNumberOf(child) }).click();
-      const stopped = page.getByRole('region', { name: 'This return is stopped' });
-      await stopped.getByRole('button', { name: 'Lift the stop' }).click();
-      const answers = stopped.getByLabel('Why can the stop be lifted?');
-      for (const index of [0, 1]) await answers.nth(index).fill('The child is well again, and the order was lifted.');
-      await stopped.getByText('A court has ordered it.').waitFor();
-      // The saved reasons still apply only to those two stops, even after a visit to another screen.
-      await show(page, '/alerts');
-      await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'Her uncle has called.' });
-      await show(page, `/returns/${child}`);
-      await stopped.getByRole('button', { name: 'Lift the stop' }).click();
-      await stopped.getByRole('alert').getByText('Her uncle has called.').waitFor();
-      await answers.nth(2).fill('It was not her uncle, but her lawyer.');
-      await stopped.getByRole('button', { name: 'Lift the stop' }).click();
-      await stopped.getByText(textOf('refusals:do.revision-changed')).waitFor();
-      await stopped.getByRole('button', { name: textOf('case:changed.read') }).click();
-      await stopped.getByRole('button', { name: 'Lift the stop' }).click();
-      await waitForState(system, child, 'awaiting-support');
-      // Their requests would push the next test's request off the first screen of the partner's phone.
-      const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
-      for (const caseRef of [mother, child]) await system.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
-    },
-    TIMEOUT_MS,
-  );
+  test('links a family and shows every stop before ending them', async () => {
+    const { system } = consoles;
+    const [mother, child] = [await registerCase(system, baselineCase(system)), await registerCase(system, baselineCase(system))];
+    await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
+    const monitor = await consoles.at('mona.monitor', `/returns/${child}`);
+    await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
+    await monitor.getByLabel(textOf('case:stop.why')).fill('A court has ordered it.');
+    await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
+    await monitor.getByText(textOf('case:stop.done')).waitFor();
+    const page = await consoles.at('sara.senior', `/returns/${mother}`);
+    await chooseAction(page, 'family');
+    await page.getByLabel('Reference or file number of that return').fill(caseNumberOf(child));
+    await page.getByLabel('Describe what happened and why').fill('Mother and daughter, as their papers show.');
+    await page.getByRole('button', { name: 'Record this event' }).click();
+    await page.getByRole('link', { name: caseNumberOf(child) }).click();
+    const stopped = page.getByRole('region', { name: 'This return is stopped' });
+    await stopped.getByRole('button', { name: 'Lift the stop' }).click();
+    const answers = stopped.getByLabel('Why can the stop be lifted?');
+    for (const index of [0, 1]) await answers.nth(index).fill('The child is well again, and the order was lifted.');
+    await stopped.getByText('A court has ordered it.').waitFor();
+    // The saved reasons still apply only to those two stops, even after a visit to another screen.
+    await show(page, '/alerts');
+    await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'Her uncle has called.' });
+    await show(page, `/returns/${child}`);
+    await stopped.getByRole('button', { name: 'Lift the stop' }).click();
+    await stopped.getByRole('alert').getByText('Her uncle has called.').waitFor();
+    await answers.nth(2).fill('It was not her uncle, but her lawyer.');
+    await stopped.getByRole('button', { name: 'Lift the stop' }).click();
+    await stopped.getByText(textOf('refusals:do.revision-changed')).waitFor();
+    await stopped.getByRole('button', { name: textOf('case:changed.read') }).click();
+    await stopped.getByRole('button', { name: 'Lift the stop' }).click();
+    await waitForState(system, child, 'awaiting-support');
+    // Their requests would push the next test's request off the first screen of the partner's phone.
+    const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
+    for (const caseRef of [mother, child]) await system.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+  });
 
-  test(
-    'names a parent and removes them from the family group',
-    async () => {
-      const { system } = consoles;
-      const childOf = (ageBand: string) =>
-        registerCase(system, {
-          ...baselineCase(system, { facts: { childSituation: 'with-parent' } }),
-          persons: [{ role: 'principal', ageBand }],
-        });
-      const [mother, sister, child] = await Promise.all([registerCase(system, baselineCase(system)), childOf('0-11'), childOf('12-15')]);
-      for (const other of [mother, sister])
-        await system.send('olga.officer', 'post', `/api/returns/${child}/family`, {
-          with: other,
-          reasons: 'One family, as their papers show.',
-        });
-      await Promise.all([waitForState(system, mother, 'awaiting-support'), waitForState(system, sister, 'blocked')]);
-      const page = await consoles.at('sara.senior', `/returns/${child}`);
-      await chooseAction(page, 'name-parent');
-      const parent = page.getByLabel(textOf('case:other.parent'));
-      await parent.selectOption(mother);
-      expect(await parent.locator('option').allTextContents()).toEqual([
-        '',
-        `Age: 21-29 · Gender: Female · Awaiting support · ${caseNumberOf(mother)}`,
-      ]);
-      await page.getByLabel(textOf('case:other.guardian')).fill('By telephone, today.');
-      // A change to the family must be read even though no reasons have been typed yet, because the guardian's statement concerned the
-      // family before the change.
-      const brother = await childOf('0-11');
-      await postOrThrow(consoles.system, 'olga.officer', `/api/returns/${child}/family`, {
-        with: brother,
+  test('names a parent and removes them from the family group', async () => {
+    const { system } = consoles;
+    const childOf = (ageBand: string) =>
+      registerCase(system, {
+        ...baselineCase(system, { facts: { childSituation: 'with-parent' } }),
+        persons: [{ role: 'principal', ageBand }],
+      });
+    const [mother, sister, child] = await Promise.all([registerCase(system, baselineCase(system)), childOf('0-11'), childOf('12-15')]);
+    for (const other of [mother, sister])
+      await system.send('olga.officer', 'post', `/api/returns/${child}/family`, {
+        with: other,
         reasons: 'One family, as their papers show.',
       });
-      const unread = page.getByRole('alert').filter({ hasText: 'Added to the family group' });
-      await unread.getByRole('link', { name: caseNumberOf(brother) }).waitFor();
-      expect(await unread.getByRole('link').count()).toBe(1);
-      await unread.getByRole('button', { name: textOf('case:changed.read') }).click();
-      await page.getByLabel('Describe what happened and why').fill('She is the mother, as the birth certificate shows.');
-      await page.getByRole('button', { name: 'Record this event' }).click();
-      await parent.waitFor({ state: 'detached' });
-      await openTab(page, 'history');
-      await page
-        .getByText(`Parent’s return: ${caseNumberOf(mother)}`)
-        .first()
-        .waitFor();
-      await openTab(page, 'overview');
-      await chooseAction(page, 'untie');
-      await page.getByLabel(textOf('case:other.untie-whom')).selectOption(mother);
-      await page.getByLabel(textOf('case:other.guardian')).fill('In person, today.');
-      await page.getByLabel('Describe what happened and why').fill('The birth certificate is forged, and the child fears her.');
-      expect(await accessibilityViolations(page)).toEqual([]);
-      await page.getByRole('button', { name: 'Record this event' }).click();
-      await page.getByRole('link', { name: caseNumberOf(mother) }).waitFor({ state: 'detached' });
-      expect((await system.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
-      // Their requests would push the next test's request off the first screen of the partner's phone.
-      const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
-      for (const caseRef of [mother, sister, brother, child])
-        await system.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
-    },
-    TIMEOUT_MS,
-  );
+    await Promise.all([waitForState(system, mother, 'awaiting-support'), waitForState(system, sister, 'blocked')]);
+    const page = await consoles.at('sara.senior', `/returns/${child}`);
+    await chooseAction(page, 'name-parent');
+    const parent = page.getByLabel(textOf('case:other.parent'));
+    await parent.selectOption(mother);
+    expect(await parent.locator('option').allTextContents()).toEqual([
+      '',
+      `Age: 21-29 · Gender: Female · Awaiting support · ${caseNumberOf(mother)}`,
+    ]);
+    await page.getByLabel(textOf('case:other.guardian')).fill('By telephone, today.');
+    // A change to the family must be read even though no reasons have been typed yet, because the guardian's statement concerned the
+    // family before the change.
+    const brother = await childOf('0-11');
+    await postOrThrow(consoles.system, 'olga.officer', `/api/returns/${child}/family`, {
+      with: brother,
+      reasons: 'One family, as their papers show.',
+    });
+    const unread = page.getByRole('alert').filter({ hasText: 'Added to the family group' });
+    await unread.getByRole('link', { name: caseNumberOf(brother) }).waitFor();
+    expect(await unread.getByRole('link').count()).toBe(1);
+    await unread.getByRole('button', { name: textOf('case:changed.read') }).click();
+    await page.getByLabel('Describe what happened and why').fill('She is the mother, as the birth certificate shows.');
+    await page.getByRole('button', { name: 'Record this event' }).click();
+    await parent.waitFor({ state: 'detached' });
+    await openTab(page, 'history');
+    await page
+      .getByText(`Parent’s return: ${caseNumberOf(mother)}`)
+      .first()
+      .waitFor();
+    await openTab(page, 'overview');
+    await chooseAction(page, 'untie');
+    await page.getByLabel(textOf('case:other.untie-whom')).selectOption(mother);
+    await page.getByLabel(textOf('case:other.guardian')).fill('In person, today.');
+    await page.getByLabel('Describe what happened and why').fill('The birth certificate is forged, and the child fears her.');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Record this event' }).click();
+    await page.getByRole('link', { name: caseNumberOf(mother) }).waitFor({ state: 'detached' });
+    expect((await system.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
+    // Their requests would push the next test's request off the first screen of the partner's phone.
+    const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
+    for (const caseRef of [mother, sister, brother, child])
+      await system.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+  });
 
   test('shows adverse evidence without asking for it again', async () => {
     const { system } = consoles;

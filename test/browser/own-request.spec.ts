@@ -9,7 +9,6 @@ import type { Caseworker } from './caseworker.js';
 import { textOf } from './interactions.js';
 import { OwnRequestJourney, tick } from './own-request-steps.js';
 
-const TIMEOUT_MS = 300_000;
 const PHYSICIAN = 'ada@practice.example';
 const HOUSING = ['SV-03', 'SV-04'];
 
@@ -18,7 +17,7 @@ let consoles: ConsoleInBrowser;
 let journey: OwnRequestJourney;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start({ NOTIFICATION_PUBLIC_URL: 'https://safeguard.example.org' });
-}, TIMEOUT_MS);
+});
 afterAll(() => consoles.stop());
 afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 // Each journey starts in the morning, whenever the test runs.
@@ -38,30 +37,26 @@ const view = async () => (await caseOf(consoles.system, journey.caseRef)).body;
 const issuers = async (): Promise<string[]> => [...new Set<string>((await view()).evidence.map(({ issuerRole }) => issuerRole))].sort();
 const tasks = async () => (await consoles.system.get('olga.officer', `/api/returns/${journey.caseRef}/tasks`)).body.items;
 
-test(
-  'an EU citizen leaves on the third day, after at most 25 actions by the officer and 60 by everybody until the approval',
-  async () => {
-    const counselling = await registeredOrganisation('Compass');
-    const thirdDay = dayFrom(consoles.system, 2);
-    const officer = await journey.signIn('olga.officer', '/returns');
-    const person = { given: 'Ilinca', family: 'Inventescu', birthDate: '1998-08-17', gender: 'feminine' };
-    await journey.register(officer, person, { country: 'Romania', language: 'Romanian', region: 'RO-IS' }, counselling);
-    expect(await journey.interview(counselling)).toHaveLength(1);
-    const services = await journey.confirmSupport('carla.coordinator');
-    expect(services.filter((code) => HOUSING.includes(code))).toEqual([]);
-    await journey.openCase(officer);
-    await journey.approve(officer, 'case:decision.officer-alone');
-    expect(officer.actions).toBeLessThanOrEqual(25);
-    expect(journey.actions).toBeLessThanOrEqual(60);
+test('an EU citizen leaves on the third day, after at most 25 actions by the officer and 60 by everybody until the approval', async () => {
+  const counselling = await registeredOrganisation('Compass');
+  const thirdDay = dayFrom(consoles.system, 2);
+  const officer = await journey.signIn('olga.officer', '/returns');
+  const person = { given: 'Ilinca', family: 'Inventescu', birthDate: '1998-08-17', gender: 'feminine' };
+  await journey.register(officer, person, { country: 'Romania', language: 'Romanian', region: 'RO-IS' }, counselling);
+  expect(await journey.interview(counselling)).toHaveLength(1);
+  const services = await journey.confirmSupport('carla.coordinator');
+  expect(services.filter((code) => HOUSING.includes(code))).toEqual([]);
+  await journey.openCase(officer);
+  await journey.approve(officer, 'case:decision.officer-alone');
+  expect(officer.actions).toBeLessThanOrEqual(25);
+  expect(journey.actions).toBeLessThanOrEqual(60);
 
-    await journey.book(officer, 'Iasi');
-    await journey.depart();
-    expect([dayFrom(consoles.system, 0), (await view()).procedure]).toEqual([thirdDay, 'own-request']);
-    expect(await issuers()).toEqual(['counsellor', 'officer', 'person']);
-    expect(await alertsToAcknowledge(consoles.system, journey.caseRef)).toEqual([]);
-  },
-  TIMEOUT_MS,
-);
+  await journey.book(officer, 'Iasi');
+  await journey.depart();
+  expect([dayFrom(consoles.system, 0), (await view()).procedure]).toEqual([thirdDay, 'own-request']);
+  expect(await issuers()).toEqual(['counsellor', 'officer', 'person']);
+  expect(await alertsToAcknowledge(consoles.system, journey.caseRef)).toEqual([]);
+});
 
 async function reportRisks(counsellor: Caseworker): Promise<void> {
   const risks = { debtOutstanding: 'yes', traffickersAtDestination: 'unknown', traffickersCanLocate: 'unknown' };
@@ -112,33 +107,29 @@ async function answerOnProtection(): Promise<void> {
   await page.context().close();
 }
 
-test(
-  'a debt, an illness and traffickers of unknown whereabouts add only a physician, the partner’s answer and a senior officer’s signature',
-  async () => {
-    const counselling = await registeredOrganisation('Lantern');
-    const officer = await journey.signIn('olga.officer', '/returns');
-    const person = { given: 'Chinedu', family: 'Madeupolu', birthDate: '1989-02-03', gender: 'masculine' };
-    await journey.register(officer, person, { country: 'Nigeria', language: 'English', region: 'NG-LA' }, counselling);
-    await journey.interview(counselling, reportRisks);
-    await waitForState(consoles.system, journey.caseRef, 'blocked');
-    const open = (await tasks()).filter(({ status }) => status !== 'done').map(({ id }) => id);
-    expect(open).toEqual(['local-answer', 'health']);
+test('a debt, an illness and traffickers of unknown whereabouts add only a physician, the partner’s answer and a senior officer’s signature', async () => {
+  const counselling = await registeredOrganisation('Lantern');
+  const officer = await journey.signIn('olga.officer', '/returns');
+  const person = { given: 'Chinedu', family: 'Madeupolu', birthDate: '1989-02-03', gender: 'masculine' };
+  await journey.register(officer, person, { country: 'Nigeria', language: 'English', region: 'NG-LA' }, counselling);
+  await journey.interview(counselling, reportRisks);
+  await waitForState(consoles.system, journey.caseRef, 'blocked');
+  const open = (await tasks()).filter(({ status }) => status !== 'done').map(({ id }) => id);
+  expect(open).toEqual(['local-answer', 'health']);
 
-    await askPartnerAndPhysician(officer);
-    await examine();
-    await answerOnProtection();
-    expect(await journey.confirmSupport('celia.coordinator')).toEqual(expect.arrayContaining([...HOUSING, 'SV-06', 'SV-18']));
-    const senior = await journey.signIn('sara.senior', '/returns');
-    await senior.click(senior.page.locator(`main a[href="/returns/${journey.caseRef}"]`).first());
-    await journey.approve(senior, 'case:decision.senior-alone');
+  await askPartnerAndPhysician(officer);
+  await examine();
+  await answerOnProtection();
+  expect(await journey.confirmSupport('celia.coordinator')).toEqual(expect.arrayContaining([...HOUSING, 'SV-06', 'SV-18']));
+  const senior = await journey.signIn('sara.senior', '/returns');
+  await senior.click(senior.page.locator(`main a[href="/returns/${journey.caseRef}"]`).first());
+  await journey.approve(senior, 'case:decision.senior-alone');
 
-    await journey.book(officer, 'Lagos');
-    await journey.depart();
-    expect((await view()).procedure).toBe('own-request');
-    expect(await issuers()).toEqual(['counsellor', 'officer', 'partner', 'person', 'physician']);
-  },
-  TIMEOUT_MS,
-);
+  await journey.book(officer, 'Lagos');
+  await journey.depart();
+  expect((await view()).procedure).toBe('own-request');
+  expect(await issuers()).toEqual(['counsellor', 'officer', 'partner', 'person', 'physician']);
+});
 
 /** Approves the demonstration's case that is ready for its signature, through the API. */
 function approvedCase(): Promise<string> {
@@ -148,44 +139,37 @@ function approvedCase(): Promise<string> {
   return loader.loadOne({ ...INVENTED_CASES.find(({ interview }) => interview === 'filed')!, goal: 'approved' }, 'THREAT-1');
 }
 
-test(
-  'a threat after the approval suspends it and opens the full procedure, which asks nothing twice',
-  async () => {
-    journey.caseRef = await approvedCase();
-    const before = await view();
-    const counsellor = await journey.signIn('konrad.counsellor', `/returns/${journey.caseRef}`);
-    const form = counsellor.page;
-    await counsellor.click(form.getByRole('link', { name: textOf('interview:again') }));
-    await tick(counsellor, 'threatsReceived', 'yes');
-    await counsellor.enter(
-      form.locator('[name="measure.threatsReceived"]'),
-      'He stays in the shelter, and reports the call to the police.',
-    );
-    await tick(counsellor, 'truth', 'yes');
-    await counsellor.click(form.getByRole('button', { name: 'Sign and send' }));
-    await form.getByText('These answers rule out the short procedure.').waitFor();
+test('a threat after the approval suspends it and opens the full procedure, which asks nothing twice', async () => {
+  journey.caseRef = await approvedCase();
+  const before = await view();
+  const counsellor = await journey.signIn('konrad.counsellor', `/returns/${journey.caseRef}`);
+  const form = counsellor.page;
+  await counsellor.click(form.getByRole('link', { name: textOf('interview:again') }));
+  await tick(counsellor, 'threatsReceived', 'yes');
+  await counsellor.enter(form.locator('[name="measure.threatsReceived"]'), 'He stays in the shelter, and reports the call to the police.');
+  await tick(counsellor, 'truth', 'yes');
+  await counsellor.click(form.getByRole('button', { name: 'Sign and send' }));
+  await form.getByText('These answers rule out the short procedure.').waitFor();
 
-    const after = await waitForState(consoles.system, journey.caseRef, 'suspended');
-    expect(after).toMatchObject({ procedure: 'full', procedureReasons: expect.arrayContaining(['threatsReceived']) });
-    const officer = await journey.signIn('olga.officer', `/returns/${journey.caseRef}`);
-    const { page } = officer;
-    await page.getByText('Everything that was already entered is kept.').first().waitFor();
-    await openTab(page, 'tasks');
+  const after = await waitForState(consoles.system, journey.caseRef, 'suspended');
+  expect(after).toMatchObject({ procedure: 'full', procedureReasons: expect.arrayContaining(['threatsReceived']) });
+  const officer = await journey.signIn('olga.officer', `/returns/${journey.caseRef}`);
+  const { page } = officer;
+  await page.getByText('Everything that was already entered is kept.').first().waitFor();
+  await openTab(page, 'tasks');
 
-    // The specialists' documents are still needed, but every earlier answer is on file and is filled in.
-    const items = await tasks();
-    const done = items.filter(({ status }) => status === 'done').map(({ id }) => id);
-    expect(done).toEqual(expect.arrayContaining(['counselling', 'travel']));
-    expect(items[0].id).toBe('risk');
-    await page.getByText(textOf('tasks:note.renew-consent')).waitFor();
-    const asked: string[] = items.flatMap(({ parts }) => parts.flatMap(({ questions }) => questions.flatMap(({ facts }) => facts)));
-    expect(asked.filter((fact) => fact in before.facts && !(fact in after.facts))).toEqual([]);
-    await officer.click(page.locator('main a[href$="/tasks/risk"]').last());
-    await page.getByRole('checkbox', { name: textOf('facts:threatsReceived'), checked: true }).waitFor();
-    const unanswered = page.getByRole('radiogroup').filter({ hasNot: page.locator(':checked') });
-    // The interview asks about State protection only if there is a local risk.
-    await unanswered.and(page.getByRole('radiogroup', { name: textOf('facts:ask.stateProtection') })).waitFor();
-    expect(await unanswered.count()).toBe(1);
-  },
-  TIMEOUT_MS,
-);
+  // The specialists' documents are still needed, but every earlier answer is on file and is filled in.
+  const items = await tasks();
+  const done = items.filter(({ status }) => status === 'done').map(({ id }) => id);
+  expect(done).toEqual(expect.arrayContaining(['counselling', 'travel']));
+  expect(items[0].id).toBe('risk');
+  await page.getByText(textOf('tasks:note.renew-consent')).waitFor();
+  const asked: string[] = items.flatMap(({ parts }) => parts.flatMap(({ questions }) => questions.flatMap(({ facts }) => facts)));
+  expect(asked.filter((fact) => fact in before.facts && !(fact in after.facts))).toEqual([]);
+  await officer.click(page.locator('main a[href$="/tasks/risk"]').last());
+  await page.getByRole('checkbox', { name: textOf('facts:threatsReceived'), checked: true }).waitFor();
+  const unanswered = page.getByRole('radiogroup').filter({ hasNot: page.locator(':checked') });
+  // The interview asks about State protection only if there is a local risk.
+  await unanswered.and(page.getByRole('radiogroup', { name: textOf('facts:ask.stateProtection') })).waitFor();
+  expect(await unanswered.count()).toBe(1);
+});

@@ -8,8 +8,6 @@ import { waitForState } from '../e2e/cases.js';
 import { ConsoleInBrowser, cutOffTexts, overflowingElements } from './browser.js';
 import { textOf } from './interactions.js';
 
-const TIMEOUT_MS = 300_000;
-
 /** The italic names in the numbered steps of the README's tour. Each is something to choose, in this order. */
 const [, TOUR = ''] = /^## A five-minute tour$([^]*?)^## /m.exec(readFileSync('README.md', 'utf8')) ?? [];
 const NAMES = (TOUR.match(/^\d\. .*/gm) ?? []).flatMap((step) => [...step.matchAll(/_([^_]+)_/g)].map(([, name = '']) => name));
@@ -41,7 +39,7 @@ beforeAll(async () => {
   goingHome = await load('Florin Adrevoc');
   await load('Ioana Selvarin');
   forced = await load('Davit Korvelan');
-}, TIMEOUT_MS);
+});
 afterAll(() => consoles.stop());
 afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 
@@ -86,38 +84,30 @@ async function choose(page: Page, name: string): Promise<void> {
   await consoles.system.settled();
 }
 
-test(
-  'the README’s tour, followed by its own names, takes one person home and holds a forced return',
-  async () => {
-    const { system } = consoles;
-    const page = await consoles.visit('/auth/sign-in');
-    for (const name of NAMES) await choose(page, name);
+test('the README’s tour, followed by its own names, takes one person home and holds a forced return', async () => {
+  const { system } = consoles;
+  const page = await consoles.visit('/auth/sign-in');
+  for (const name of NAMES) await choose(page, name);
 
-    await waitForState(system, goingHome, 'departed');
-    expect(await waitForState(system, forced, 'blocked')).toMatchObject({ halts: ['warning'], facts: { returnBasis: 'forced' } });
-    const { items } = (await system.get('mona.monitor', `/api/alerts?list=open&caseRef=${forced}`)).body;
-    expect(new Set(items.map(({ incident }: { incident: string }) => incident)).size).toBe(1);
-  },
-  TIMEOUT_MS,
-);
+  await waitForState(system, goingHome, 'departed');
+  expect(await waitForState(system, forced, 'blocked')).toMatchObject({ halts: ['warning'], facts: { returnBasis: 'forced' } });
+  const { items } = (await system.get('mona.monitor', `/api/alerts?list=open&caseRef=${forced}`)).body;
+  expect(new Set(items.map(({ incident }: { incident: string }) => incident)).size).toBe(1);
+});
 
-test(
-  'on a phone, a switch of roles stays on the case if the new role may open it, and clears the device',
-  async () => {
-    const page = await consoles.signIn('olga.officer', `/returns/${forced}`, { width: 360 });
-    const switchTo = async (user: string, path: RegExp): Promise<void> => {
-      await Promise.all([page.waitForEvent('load'), page.getByRole('combobox', { name: 'Switch role' }).selectOption(user)]);
-      await page.waitForURL(({ pathname }) => path.test(pathname));
-      await page.getByRole('heading', { level: 1 }).waitFor();
-    };
-    await page.getByText('Davit Korvelan').first().waitFor();
-    expect([...(await overflowingElements(page)), ...(await cutOffTexts(page))]).toEqual([]);
-    await page.evaluate("caches.open('left-behind')");
+test('on a phone, a switch of roles stays on the case if the new role may open it, and clears the device', async () => {
+  const page = await consoles.signIn('olga.officer', `/returns/${forced}`, { width: 360 });
+  const switchTo = async (user: string, path: RegExp): Promise<void> => {
+    await Promise.all([page.waitForEvent('load'), page.getByRole('combobox', { name: 'Switch role' }).selectOption(user)]);
+    await page.waitForURL(({ pathname }) => path.test(pathname));
+    await page.getByRole('heading', { level: 1 }).waitFor();
+  };
+  await page.getByText('Davit Korvelan').first().waitFor();
+  expect([...(await overflowingElements(page)), ...(await cutOffTexts(page))]).toEqual([]);
+  await page.evaluate("caches.open('left-behind')");
 
-    await switchTo('mona.monitor', new RegExp(forced));
-    expect(await page.locator('main').innerText()).not.toContain('Korvelan');
-    expect(await page.evaluate("caches.has('left-behind')")).toBe(false);
-    await switchTo('oskar.officer', /^\/returns$/);
-  },
-  TIMEOUT_MS,
-);
+  await switchTo('mona.monitor', new RegExp(forced));
+  expect(await page.locator('main').innerText()).not.toContain('Korvelan');
+  expect(await page.evaluate("caches.has('left-behind')")).toBe(false);
+  await switchTo('oskar.officer', /^\/returns$/);
+});

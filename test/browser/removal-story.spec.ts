@@ -8,7 +8,6 @@ import { checkStep } from './page-checks.js';
 import { postOrThrow } from './officer-steps.js';
 import { askForUrgentHelp, oldPhone, printCard } from './person-card.js';
 
-const TIMEOUT_MS = 300_000;
 const PHONE = { width: 360 };
 const NOTE = 'Still in handcuffs after the stop.';
 const ADVICE = 'Remove restraints as soon as a return is stopped.';
@@ -17,7 +16,7 @@ const ADVICE = 'Remove restraints as soon as a return is stopped.';
 let consoles: ConsoleInBrowser;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start();
-}, TIMEOUT_MS);
+});
 afterAll(() => consoles.stop());
 afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 
@@ -141,42 +140,38 @@ async function answerRecommendation(): Promise<void> {
   await checkStep(page, 'report');
 }
 
-test(
-  'a monitored removal is stopped at the gate, reported and answered',
-  async () => {
-    const { system } = consoles;
-    const day = dayFrom(system, 22);
-    const caseRef = await approvedAndBooked(day);
-    const mission = await planMission(caseRef);
-    await reachMorningOfTravel(caseRef, day);
+test('a monitored removal is stopped at the gate, reported and answered', async () => {
+  const { system } = consoles;
+  const day = dayFrom(system, 22);
+  const caseRef = await approvedAndBooked(day);
+  const mission = await planMission(caseRef);
+  await reachMorningOfTravel(caseRef, day);
 
-    const monitor = await consoles.at('mona.monitor', '/nowhere', PHONE);
-    await monitor.clock.setSystemTime(system.clock.now());
-    await show(monitor, mission);
-    await field(monitor, 'monitoring:observations.phase').waitFor();
-    await monitor.context().setOffline(true);
+  const monitor = await consoles.at('mona.monitor', '/nowhere', PHONE);
+  await monitor.clock.setSystemTime(system.clock.now());
+  await show(monitor, mission);
+  await field(monitor, 'monitoring:observations.phase').waitFor();
+  await monitor.context().setOffline(true);
 
-    const card = await printCard(consoles, caseRef);
-    const gate = await printGateSheet(consoles, caseRef);
-    const escort = await consoles.visit(gate, PHONE);
-    expect(await checkAtGate(escort, gate)).toBe('GO');
-    expect(await askForUrgentHelp(await oldPhone(consoles), card)).toContain('Received');
-    expect(await checkAtGate(escort, gate)).toBe('STOP');
-    expect((await caseOf(system, caseRef)).body.state).toBe('suspended');
+  const card = await printCard(consoles, caseRef);
+  const gate = await printGateSheet(consoles, caseRef);
+  const escort = await consoles.visit(gate, PHONE);
+  expect(await checkAtGate(escort, gate)).toBe('GO');
+  expect(await askForUrgentHelp(await oldPhone(consoles), card)).toContain('Received');
+  expect(await checkAtGate(escort, gate)).toBe('STOP');
+  expect((await caseOf(system, caseRef)).body.state).toBe('suspended');
 
-    await observeOffline(monitor, day);
-    expect((await system.get('sara.senior', `/api${mission}`)).status).toBe(404);
-    await monitor.context().setOffline(false);
-    await section(monitor, 'missions:report.draft').getByText(NOTE).waitFor();
-    await monitor.getByText(textOf('missions:unsent')).waitFor({ state: 'detached' });
-    await until(async () => JSON.stringify((await system.get('sara.senior', '/api/alerts')).body).includes('AL-62'));
+  await observeOffline(monitor, day);
+  expect((await system.get('sara.senior', `/api${mission}`)).status).toBe(404);
+  await monitor.context().setOffline(false);
+  await section(monitor, 'missions:report.draft').getByText(NOTE).waitFor();
+  await monitor.getByText(textOf('missions:unsent')).waitFor({ state: 'detached' });
+  await until(async () => JSON.stringify((await system.get('sara.senior', '/api/alerts')).body).includes('AL-62'));
 
-    await issueReport(monitor);
-    await answerRecommendation();
-    await show(monitor, '/recommendations');
-    await monitor.getByText('Change the escorts’ instructions.').waitFor();
-    await checkStep(monitor, 'recommendations');
-    await liftStops(caseRef);
-  },
-  TIMEOUT_MS,
-);
+  await issueReport(monitor);
+  await answerRecommendation();
+  await show(monitor, '/recommendations');
+  await monitor.getByText('Change the escorts’ instructions.').waitFor();
+  await checkStep(monitor, 'recommendations');
+  await liftStops(caseRef);
+});

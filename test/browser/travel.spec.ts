@@ -7,7 +7,6 @@ import { Caseworker } from './caseworker.js';
 import { textOf } from './interactions.js';
 import { postOrThrow } from './officer-steps.js';
 
-const TIMEOUT_MS = 300_000;
 const MONITOR = 'Office of the Monitor, +1 555 0110';
 const APPROVE = { outcome: 'approve', reasons: 'He wants to go home, is in no danger, and support is confirmed.' };
 const NOTIFIED = { told: ['person'], language: 'ka', understood: true, copyHandedOver: true };
@@ -17,7 +16,7 @@ const TO_TBILISI = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-T
 let consoles: ConsoleInBrowser;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start({ INTAKE_MONITOR_CONTACT: MONITOR });
-}, TIMEOUT_MS);
+});
 afterAll(() => consoles.stop());
 afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 beforeEach(() => consoles.closeAllPages());
@@ -140,34 +139,30 @@ async function meetAndFollowUp(caseRef: string, day: string): Promise<number> {
   return atAirport.actions + partner.actions;
 }
 
-test(
-  'an approved return moves by a week in 8 actions, and reaches its first follow-up in 25 more',
-  async () => {
-    const { system } = consoles;
-    const travelWindow = { earliest: dayFrom(system, 14), latest: dayFrom(system, 15) };
-    const caseRef = await createReadyCase(system, { ...baselineCase(system, TO_TBILISI), travelWindow });
-    await postOrThrow(system, 'olga.officer', `/api/returns/${caseRef}/decision`, APPROVE, 1);
-    const page = await inVienna(`/returns/${caseRef}`);
-    const day = dayFrom(system, 21);
-    expect(await moveDates(page, caseRef, day)).toBeLessThanOrEqual(8);
-    const actions = [await notifyAndBook(page, day), await checkAndDepart(caseRef, day), await meetAndFollowUp(caseRef, day)];
-    expect(actions.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(25);
+test('an approved return moves by a week in 8 actions, and reaches its first follow-up in 25 more', async () => {
+  const { system } = consoles;
+  const travelWindow = { earliest: dayFrom(system, 14), latest: dayFrom(system, 15) };
+  const caseRef = await createReadyCase(system, { ...baselineCase(system, TO_TBILISI), travelWindow });
+  await postOrThrow(system, 'olga.officer', `/api/returns/${caseRef}/decision`, APPROVE, 1);
+  const page = await inVienna(`/returns/${caseRef}`);
+  const day = dayFrom(system, 21);
+  expect(await moveDates(page, caseRef, day)).toBeLessThanOrEqual(8);
+  const actions = [await notifyAndBook(page, day), await checkAndDepart(caseRef, day), await meetAndFollowUp(caseRef, day)];
+  expect(actions.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(25);
 
-    // A month after the journey, its evidence and confirmations have expired.
-    const reader = await consoles.at('olga.officer', `/returns/${caseRef}/decision`);
-    const steps = reader.locator('.travel-timeline > li');
-    await steps.last().getByText(textOf('terms:safety.safe')).waitFor();
-    expect([await steps.count(), await steps.and(reader.locator('[data-done]')).count()]).toEqual([8, 8]);
-    await expectAccessible(reader);
-    expect((await caseOf(system, caseRef)).body).toMatchObject({ support: { uncovered: [] } });
-    await openTab(reader, 'history');
-    await reader.getByText(textOf('terms:safety.safe')).first().waitFor();
-    const { entries } = (await system.get('olga.officer', `/api/returns/${caseRef}/timeline?limit=100`)).body;
-    const kinds: string[] = entries.map(({ kind }: { kind: string }) => kind);
-    expect(kinds.slice(kinds.indexOf('depart'))).not.toContain('approval-suspended');
-  },
-  TIMEOUT_MS,
-);
+  // A month after the journey, its evidence and confirmations have expired.
+  const reader = await consoles.at('olga.officer', `/returns/${caseRef}/decision`);
+  const steps = reader.locator('.travel-timeline > li');
+  await steps.last().getByText(textOf('terms:safety.safe')).waitFor();
+  expect([await steps.count(), await steps.and(reader.locator('[data-done]')).count()]).toEqual([8, 8]);
+  await expectAccessible(reader);
+  expect((await caseOf(system, caseRef)).body).toMatchObject({ support: { uncovered: [] } });
+  await openTab(reader, 'history');
+  await reader.getByText(textOf('terms:safety.safe')).first().waitFor();
+  const { entries } = (await system.get('olga.officer', `/api/returns/${caseRef}/timeline?limit=100`)).body;
+  const kinds: string[] = entries.map(({ kind }: { kind: string }) => kind);
+  expect(kinds.slice(kinds.indexOf('depart'))).not.toContain('approval-suspended');
+});
 
 async function notified(): Promise<string> {
   const { system } = consoles;
@@ -183,105 +178,93 @@ const flight = (contact: object) => ({
   ...{ arrivesLocal: `${dayFrom(consoles.system, 21)}T16:30`, arrivesZone: 'Asia/Tbilisi' },
 });
 
-inFullRun(
-  'another receiver reaches the letter only with the lead partner’s acceptance',
-  async () => {
-    const { system } = consoles;
-    const caseRef = await notified();
-    const legs = [flight({ name: 'An uncle', organisation: 'None', phone: '+1 555 0177' })];
-    await postOrThrow(system, 'olga.officer', '/api/journeys', { legs, returns: [caseRef] });
-    const letter = await consoles.at('omar.officer', `/returns/${caseRef}/letter?about=journey`);
-    await letter.getByText('Harbour (demonstration) will meet you. Telephone: +1 555 0101').waitFor();
-    expect(await letter.getByRole('article').innerText()).not.toContain('uncle');
+inFullRun('another receiver reaches the letter only with the lead partner’s acceptance', async () => {
+  const { system } = consoles;
+  const caseRef = await notified();
+  const legs = [flight({ name: 'An uncle', organisation: 'None', phone: '+1 555 0177' })];
+  await postOrThrow(system, 'olga.officer', '/api/journeys', { legs, returns: [caseRef] });
+  const letter = await consoles.at('omar.officer', `/returns/${caseRef}/letter?about=journey`);
+  await letter.getByText('Harbour (demonstration) will meet you. Telephone: +1 555 0101').waitFor();
+  expect(await letter.getByRole('article').innerText()).not.toContain('uncle');
 
-    const phone = await consoles.at('olga.officer', `/returns/${caseRef}/decision`, { language: 'ar', width: 360 });
-    await phone.getByText(textOf('journey:receiver.awaited', 'ar')).waitFor();
-    await button(phone, 'journey:change', 'ar').click();
-    const reason = phone.getByLabel(textOf('journey:reason', 'ar'));
-    await reason.waitFor();
-    await button(phone, 'journey:change', 'ar').click();
-    await reason.and(phone.locator('[aria-invalid=true]')).waitFor();
-    await expectAccessible(phone);
-    await reason.fill('The partner has no car that day.');
-    await button(phone, 'journey:change', 'ar').click();
-    await reason.waitFor({ state: 'detached' });
-    await expectAccessible(phone);
+  const phone = await consoles.at('olga.officer', `/returns/${caseRef}/decision`, { language: 'ar', width: 360 });
+  await phone.getByText(textOf('journey:receiver.awaited', 'ar')).waitFor();
+  await button(phone, 'journey:change', 'ar').click();
+  const reason = phone.getByLabel(textOf('journey:reason', 'ar'));
+  await reason.waitFor();
+  await button(phone, 'journey:change', 'ar').click();
+  await reason.and(phone.locator('[aria-invalid=true]')).waitFor();
+  await expectAccessible(phone);
+  await reason.fill('The partner has no car that day.');
+  await button(phone, 'journey:change', 'ar').click();
+  await reason.waitFor({ state: 'detached' });
+  await expectAccessible(phone);
 
-    const partner = await consoles.at('carla.coordinator', '/requests', { width: 360 });
-    const arrival = partner.locator(`a[href$="/requests/${(await requestFor(system, caseRef)).id}"]`).first();
-    await partner.getByText(textOf('partner:meeting.answer-needed')).waitFor();
-    await arrival.click();
-    await button(partner, 'partner:meeting.open').click();
-    await partner.getByText('The partner has no car that day.').waitFor();
-    await button(partner, 'journey:receiver.accept').click();
-    await partner.getByText(textOf('journey:receiver.accepted')).waitFor();
-    await expectAccessible(partner);
-    await letter.reload();
-    await letter.getByText('An uncle of None will meet you.').waitFor();
-    await letter.getByText(/^Harbour \(demonstration\) has confirmed your reception.*\+1 555 0101/).waitFor();
-  },
-  TIMEOUT_MS,
-);
+  const partner = await consoles.at('carla.coordinator', '/requests', { width: 360 });
+  const arrival = partner.locator(`a[href$="/requests/${(await requestFor(system, caseRef)).id}"]`).first();
+  await partner.getByText(textOf('partner:meeting.answer-needed')).waitFor();
+  await arrival.click();
+  await button(partner, 'partner:meeting.open').click();
+  await partner.getByText('The partner has no car that day.').waitFor();
+  await button(partner, 'journey:receiver.accept').click();
+  await partner.getByText(textOf('journey:receiver.accepted')).waitFor();
+  await expectAccessible(partner);
+  await letter.reload();
+  await letter.getByText('An uncle of None will meet you.').waitFor();
+  await letter.getByText(/^Harbour \(demonstration\) has confirmed your reception.*\+1 555 0101/).waitFor();
+});
 
-inFullRun(
-  'telephoning a partner without an account is the next action until the details are passed on',
-  async () => {
-    const { system } = consoles;
-    const caseRef = await notified();
-    await system.rows(
-      'intake',
-      'UPDATE support_confirmation c SET by_liaison = true FROM planned_return p WHERE p.return_id = c.return_id AND p.case_ref = $1',
-      [caseRef],
-    );
-    const legs = [flight({ name: 'Duty desk', organisation: 'Harbour', phone: '+1 555 0101' })];
-    await postOrThrow(system, 'olga.officer', '/api/journeys', { legs, returns: [caseRef] });
-    const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
-    await nextStep(page).getByText(textOf('journey:go.call')).click();
-    const form = page.getByRole('form', { name: /^Telephone Harbour.*555 0101/ });
-    await form.getByLabel(textOf('journey:call.not-reached')).check();
-    await button(page, 'journey:call.save').click();
-    await page.getByText(/^Partner telephoned.*Not reached$/).waitFor();
-    await form.getByLabel(textOf('journey:call.passed-on')).check();
-    await form.getByLabel(textOf('journey:call.spoke-to')).fill('Duty desk');
-    await expectAccessible(page);
-    await button(page, 'journey:call.save').click();
-    await waitForStep(page, 'objection');
-    expect(await form.count()).toBe(0);
-  },
-  TIMEOUT_MS,
-);
+inFullRun('telephoning a partner without an account is the next action until the details are passed on', async () => {
+  const { system } = consoles;
+  const caseRef = await notified();
+  await system.rows(
+    'intake',
+    'UPDATE support_confirmation c SET by_liaison = true FROM planned_return p WHERE p.return_id = c.return_id AND p.case_ref = $1',
+    [caseRef],
+  );
+  const legs = [flight({ name: 'Duty desk', organisation: 'Harbour', phone: '+1 555 0101' })];
+  await postOrThrow(system, 'olga.officer', '/api/journeys', { legs, returns: [caseRef] });
+  const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
+  await nextStep(page).getByText(textOf('journey:go.call')).click();
+  const form = page.getByRole('form', { name: /^Telephone Harbour.*555 0101/ });
+  await form.getByLabel(textOf('journey:call.not-reached')).check();
+  await button(page, 'journey:call.save').click();
+  await page.getByText(/^Partner telephoned.*Not reached$/).waitFor();
+  await form.getByLabel(textOf('journey:call.passed-on')).check();
+  await form.getByLabel(textOf('journey:call.spoke-to')).fill('Duty desk');
+  await expectAccessible(page);
+  await button(page, 'journey:call.save').click();
+  await waitForStep(page, 'objection');
+  expect(await form.count()).toBe(0);
+});
 
-inFullRun(
-  'flags dates that are too early, and offers no departure for a barred return',
-  async () => {
-    const { system } = consoles;
-    const page = await consoles.at('olga.officer', '/returns/new');
-    const tooEarly = page.getByText(textOf('journey:dates.too-early'));
-    await page.getByLabel(textOf('officer:register.latest')).fill(dayFrom(system, 4));
-    await page.getByText(textOf('journey:dates.only-not-waiting')).waitFor();
-    await page.getByLabel(textOf('officer:register.returnBasis')).selectOption('forced');
+inFullRun('flags dates that are too early, and offers no departure for a barred return', async () => {
+  const { system } = consoles;
+  const page = await consoles.at('olga.officer', '/returns/new');
+  const tooEarly = page.getByText(textOf('journey:dates.too-early'));
+  await page.getByLabel(textOf('officer:register.latest')).fill(dayFrom(system, 4));
+  await page.getByText(textOf('journey:dates.only-not-waiting')).waitFor();
+  await page.getByLabel(textOf('officer:register.returnBasis')).selectOption('forced');
+  await tooEarly.waitFor();
+  await expectAccessible(page);
+  const hurried = await registerCase(system, {
+    ...baselineCase(system),
+    travelWindow: { earliest: dayFrom(system, 1), latest: dayFrom(system, 2) },
+  });
+  await consentToHandover(system, hurried);
+  await waitForState(system, hurried, 'awaiting-support');
+  for (const place of ['', '/check']) {
+    await show(page, `/returns/${hurried}${place}`);
     await tooEarly.waitFor();
-    await expectAccessible(page);
-    const hurried = await registerCase(system, {
-      ...baselineCase(system),
-      travelWindow: { earliest: dayFrom(system, 1), latest: dayFrom(system, 2) },
-    });
-    await consentToHandover(system, hurried);
-    await waitForState(system, hurried, 'awaiting-support');
-    for (const place of ['', '/check']) {
-      await show(page, `/returns/${hurried}${place}`);
-      await tooEarly.waitFor();
-    }
-    await expectAccessible(page);
+  }
+  await expectAccessible(page);
 
-    const barred = await registerCase(system, baselineCase(system, { facts: { realRiskOfHarm: 'yes' } }));
-    await waitForState(system, barred, 'blocked');
-    for (const user of ['olga.officer', 'mona.monitor'] as const) {
-      const reader = await consoles.at(user, `/returns/${barred}/decision`);
-      await reader.getByText(textOf('journey:barred')).waitFor();
-      expect(await reader.getByText(textOf('journey:earliest')).count()).toBe(0);
-      await expectAccessible(reader);
-    }
-  },
-  TIMEOUT_MS,
-);
+  const barred = await registerCase(system, baselineCase(system, { facts: { realRiskOfHarm: 'yes' } }));
+  await waitForState(system, barred, 'blocked');
+  for (const user of ['olga.officer', 'mona.monitor'] as const) {
+    const reader = await consoles.at(user, `/returns/${barred}/decision`);
+    await reader.getByText(textOf('journey:barred')).waitFor();
+    expect(await reader.getByText(textOf('journey:earliest')).count()).toBe(0);
+    await expectAccessible(reader);
+  }
+});

@@ -34,7 +34,8 @@ afterAll(async () => {
 /** Shell functions that replace commands which would work only in a clone where `npm start` is running. */
 const PRELUDE = `set -e
 uuidgen() { node -p 'crypto.randomUUID()'; }
-npm() { if [ "$3" = token ]; then echo "$TOKEN"; else node "${resolve('deploy/local/return-safeguard.mjs')}" "$3" "\${@:5}"; fi; }
+npx() { node "${resolve('deploy/local/return-safeguard.mjs')}" "\${@:2}"; }
+npm() { if [ "$3" = token ]; then echo "$TOKEN"; else npx return-safeguard "$3" "\${@:5}"; fi; }
 `;
 
 async function run(user: DemoUserName, script: string, variables: Record<string, string> = {}): Promise<string> {

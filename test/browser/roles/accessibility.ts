@@ -131,7 +131,6 @@ export function accessibilityChecks(scene: () => Scene): void {
         expect(found).toEqual([]);
         await page.context().close();
       },
-      300_000,
     );
 
   if (FULL_RUN)

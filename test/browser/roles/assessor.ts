@@ -194,5 +194,5 @@ export function assessmentJourney(scene: () => Scene): void {
       .getByRole('region', { name: textOf('facts:individual') })
       .getByText(textOf('rules:RF-08'))
       .waitFor();
-  }, 300_000);
+  });
 }

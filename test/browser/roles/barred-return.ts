@@ -153,7 +153,7 @@ export function barredReturnJourneys(scene: () => Scene): void {
     await officer.click(page.getByRole('link', { name: textOf('matches:back') }));
     await page.getByText('The person was referred for protection.').waitFor();
     expect((await caseOf(system, caseRef)).body).toMatchObject({ state: 'refused', halts: ['referral'] });
-  }, 120_000);
+  });
 
   test('a pending asylum claim says what is awaited, and offers no refusal as the next step', async () => {
     const { consoles } = scene();

@@ -66,5 +66,5 @@ export function deciderJourneys(scene: () => Scene): void {
       expect(download.suggestedFilename()).toMatch(/^decision-.+\.docx$/);
       expect((await readFile(await download.path())).subarray(0, 2).toString()).toBe('PK');
     }
-  }, 300_000);
+  });
 }

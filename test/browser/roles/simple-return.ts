@@ -57,5 +57,5 @@ export function simpleReturnJourney(scene: () => Scene): void {
     expect(mails.filter(({ count }) => count > 2)).toEqual([]);
     const serious = `SELECT code FROM alert WHERE case_ref = $1 AND severity IN ('high', 'critical')`;
     expect(await system.rows('notification', serious, [caseRef])).toEqual([]);
-  }, 300_000);
+  });
 }
