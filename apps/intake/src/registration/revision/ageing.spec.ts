@@ -91,8 +91,8 @@ test('a return that an earlier version reviewed with invalid evidence or an inva
     await intake.outside.query(`
       BEGIN; SET LOCAL session_replication_role = replica;
       INSERT INTO return_revision (return_id, revision, facts, persons, destination_country, evidence_ends, salt, recorded_at, act_id)
-        SELECT return_id, 2, changed, persons, changed ->> 'destinationCountry', evidence_ends, salt, recorded_at, act_id
-          FROM return_revision JOIN planned_return USING (return_id, revision), jsonb_concat(facts, '${JSON.stringify(change)}') changed
+        SELECT return_id, 2, revised, persons, revised ->> 'destinationCountry', evidence_ends, salt, recorded_at, act_id
+          FROM return_revision JOIN planned_return USING (return_id, revision), jsonb_concat(facts, '${JSON.stringify(change)}') revised
          WHERE case_ref = '${caseRef}';
       UPDATE planned_return SET revision = 2 WHERE case_ref = '${caseRef}'; COMMIT`);
     return caseRef;
