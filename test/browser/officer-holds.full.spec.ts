@@ -199,7 +199,8 @@ describe('holds, waivers and families', () => {
 
   test('links a family and shows every stop before ending them', async () => {
     const { system } = consoles;
-    const [mother, child] = [await registerCase(system, baselineCase(system)), await registerCase(system, baselineCase(system))];
+    const mother = await registerCase(system, baselineCase(system));
+    const child = await registerCase(system, baselineCase(system));
     await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
     const monitor = await consoles.at('mona.monitor', `/returns/${child}`);
     await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
