@@ -410,4 +410,4 @@ test('generates the compatibility fixture', async () => {
     entries[`databases/${name}.sql`] = Buffer.from(dump.replaceAll(/^\\(un)?restrict .*\n/gm, ''));
   }
   writeFileSync(join(folder, 'installation.zip'), zipSync(entries, { level: 9 }));
-}, 600_000);
+});

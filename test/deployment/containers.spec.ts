@@ -76,7 +76,7 @@ beforeAll(async () => {
   settings['OIDC_ISSUERS'] = JSON.stringify(issuer.issuers);
   engine = new LocalEngine({ 'postgres:5432': database.port, 'rabbitmq:5672': broker.port, 'rabbitmq:15672': managementPort });
   await engine.run(service('provision'));
-}, 300_000);
+});
 
 afterAll(async () => {
   await Promise.all([database?.stop(), broker?.stop(), issuer?.close()]);
@@ -124,7 +124,7 @@ test('Compose backs up a running installation at once, and reports the backup to
     { isNew: true },
   ]);
   expect([archivesIn('first/backups/data').length, archivesIn('first/key-backups').length]).toEqual([1, 1]);
-}, 240_000);
+});
 
 test('the Compose backup is restored into new volumes only, and names and files can be read', async () => {
   const args = [archivesIn('first/backups/data')[0], '--keys-from', join(root, 'first/key-backups')];
@@ -137,7 +137,7 @@ test('the Compose backup is restored into new volumes only, and names and files 
   expect(readFileSync(join(root, 'second/backup-key/backup.key'))).toEqual(readFileSync(backupKey));
   await engine.run(service('provision', 'second'));
   await withIntake('second', expectStoredCase);
-}, 240_000);
+});
 
 inFullRun(
   'the chart’s CronJob backs up and deletes expired archives, and its backup is restored into a key folder',

@@ -21,7 +21,7 @@ let program: string;
 const promtool = (...args: string[]) => runToEnd(program, args, { cwd: FOLDER });
 beforeAll(async () => {
   program = await promtoolProgram();
-}, 600_000);
+});
 
 async function check(kind: 'config' | 'rules', content: object) {
   const folder = mkdtempSync(join(tmpdir(), 'promtool-'));

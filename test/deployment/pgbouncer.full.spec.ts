@@ -48,7 +48,7 @@ test('in session mode and with the smallest pools, a return is approved, and tim
   expect(await intake.query('SELECT array_agg(current_setting(name)) AS settings FROM unnest($1::text[]) AS name', [names])).toEqual([
     { settings: ['1min', '1min', 'off', 'off', 'UTC'] },
   ]);
-}, 600_000);
+});
 
 // This is why transaction mode is not supported: the check for a restore runs when a service connects.
 test.each([

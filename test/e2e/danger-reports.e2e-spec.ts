@@ -420,7 +420,7 @@ describe.each(STAGES)('$stage', ({ steps, before, isUndecided, reports: listed }
     await system.settled();
     earlier = new Set((await system.rows('notification', 'SELECT alert_id FROM alert')).map((row) => row.alert_id));
     refusals = await forAll(rows, ({ send }, index) => send(caseRefs[index]).then(() => null, String));
-  }, 300_000);
+  });
 
   test('a case without a report alerts nobody, and shows the decider nothing', async () => {
     for (const user of EVERYBODY) expect(await newAlerts(user, caseRefs[0])).toEqual([]);

@@ -81,7 +81,7 @@ test('a partner confirms by e-mail link and then withdraws, which suspends the r
     )) as [{ found: number }];
     expect({ service, found }).toEqual({ service, found: 0 });
   }
-}, 120_000);
+});
 
 test('a partner without an account arranges a call by e-mail link, and a danger heard in it holds the return', async () => {
   const facts = { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['en'] };
@@ -109,4 +109,4 @@ test('a partner without an account arranges a call by e-mail link, and a danger 
   });
   await system.settled();
   expect((await requestFor(system, caseRef, 'leo.liaison')).body.paused).toBe(true);
-}, 120_000);
+});

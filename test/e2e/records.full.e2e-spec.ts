@@ -95,4 +95,4 @@ test('imported register records are reviewed, get support requests, and are refu
   expect(outcomes).toEqual({ approved: COMPLETED, refused: ROWS - COMPLETED });
   expect(await count("planned_return WHERE state = 'approved'")).toBe(COMPLETED);
   expect(await count("planned_return WHERE state = 'refused'")).toBe(ROWS - COMPLETED);
-}, 600_000);
+});

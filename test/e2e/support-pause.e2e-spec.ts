@@ -60,7 +60,7 @@ test('a return left barred for two days causes no mail or alert to a partner and
 
   await recordEarlyRemoval(system, caseRef);
   await until(async () => (await listed(number)).length > 0 && mailsAbout(number).length > 0);
-}, 120_000);
+});
 
 test('partners cannot see a forced return until its bars are ruled out, and it then reaches a decision', async () => {
   const facts = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted' } as const;
@@ -80,7 +80,7 @@ test('partners cannot see a forced return until its bars are ruled out, and it t
   await waitForState(system, caseRef, 'awaiting-support');
   await confirmAllServices(system, caseRef);
   await waitForState(system, caseRef, 'ready-for-decision');
-}, 120_000);
+});
 
 test("a monitor's stop pauses a confirmed request, and its end resumes it with the confirmation intact", async () => {
   const caseRef = await registerCase(system, baselineCase(system));
@@ -100,7 +100,7 @@ test("a monitor's stop pauses a confirmed request, and its end resumes it with t
   await untilPaused(caseRef, false);
   await until(() => mailsAbout(number).some((text) => text.includes('The pause has ended')));
   expect((await caseOf(system, caseRef)).body.support.uncovered).toEqual([]);
-}, 120_000);
+});
 
 test('after approval and consent, a booking mails the arrival time, the authority and a number, but no name or flight', async () => {
   const caseRef = await createReadyCase(system);
@@ -121,4 +121,4 @@ test('after approval and consent, a booking mails the arrival time, the authorit
   const refusal = { personRef: persons[0].personRef, code: 'CN-02', given: false, language: 'sq', whose: 'person' };
   expect((await system.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, refusal)).status).toBe(201);
   await until(async () => (await system.get('carla.coordinator', '/api/support-requests?booked=true')).body.items.length === 0);
-}, 120_000);
+});

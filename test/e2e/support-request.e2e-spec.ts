@@ -89,4 +89,4 @@ test('a simple case entered step by step has one request number and sends each p
     changes: { previous: { gender: 'unknown' } },
   });
   await until(async () => (await caseOf(system, caseRef)).body.support?.uncovered.length === 0);
-}, 120_000);
+});

@@ -87,7 +87,7 @@ describe('backup and restore', () => {
     const { caseRef } = await call('olga.officer', 'returns', registration());
     const pdf = { 'content-type': 'application/pdf', 'content-disposition': 'attachment; filename="certificate.pdf"' };
     stored = { caseRef, approved, fileId: (await call('olga.officer', `returns/${caseRef}/files`, DOCUMENT, pdf)).fileId };
-  }, 600_000);
+  });
 
   afterAll(async () => {
     await (system as RunningSystem | undefined)?.remove();
@@ -155,7 +155,7 @@ describe('backup and restore', () => {
     system = await RunningSystem.start({ folder: restored });
     expect(await referralTokens()).toEqual(tokensBefore);
     await system.ready();
-  }, 600_000);
+  });
 
   test('identities and files can be decrypted', async () => {
     const { caseRef, fileId } = stored;

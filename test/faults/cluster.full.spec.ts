@@ -66,4 +66,4 @@ test(`a broker node and two replicas die during ${COUNT} registrations: each is 
   await system.ready();
   for (const survivor of [replicas['reintegration-partner'], replicas.notification]) expect(await isReady(survivor)).toBe(true);
   expect(system.terminal()).not.toContain('ended unexpectedly');
-}, 600_000);
+});

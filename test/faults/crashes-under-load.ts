@@ -24,39 +24,35 @@ export function describeCrashes(running: () => RunningSystem): void {
       await system.ready();
       // Waits for the queues to settle. A quorum queue declared in the last second before the broker dies is lost with its messages.
       await new Promise((resolve) => setTimeout(resolve, 2_000));
-    }, 420_000);
+    });
 
-    test.each(CRASHED_PARTS)(
-      'kill -9 of %s',
-      async (part) => {
-        const began = Date.now();
-        let died: Promise<void> | undefined;
-        await register(system, part, COUNT, (done) => {
-          if (done === Math.floor(COUNT * 0.4)) died = system.crash(part);
-        });
-        await died;
-        await system.ready();
-        const all = {
-          returns: COUNT,
-          reviewedOtherThanOnce: 0,
-          askedOtherThanOnce: 0,
-          alertedOtherThanOnce: 0,
-          awaitingSupport: COUNT,
-          onTheWay: 0,
-          deadLetters: 0,
-          unsent: 0,
-        };
-        const settled = until(async () => {
-          const now = await tally(system, part);
-          return JSON.stringify(now) === JSON.stringify(all) ? now : undefined;
-        }, SETTLE_MS);
-        expect(await settled.catch(() => tally(system, part))).toEqual(all);
-        process.stderr.write(
-          `${part}: ${String(COUNT)} registered, reviewed and asked once, in ${((Date.now() - began) / 1000).toFixed(1)} s\n`,
-        );
-      },
-      300_000,
-    );
+    test.each(CRASHED_PARTS)('kill -9 of %s', async (part) => {
+      const began = Date.now();
+      let died: Promise<void> | undefined;
+      await register(system, part, COUNT, (done) => {
+        if (done === Math.floor(COUNT * 0.4)) died = system.crash(part);
+      });
+      await died;
+      await system.ready();
+      const all = {
+        returns: COUNT,
+        reviewedOtherThanOnce: 0,
+        askedOtherThanOnce: 0,
+        alertedOtherThanOnce: 0,
+        awaitingSupport: COUNT,
+        onTheWay: 0,
+        deadLetters: 0,
+        unsent: 0,
+      };
+      const settled = until(async () => {
+        const now = await tally(system, part);
+        return JSON.stringify(now) === JSON.stringify(all) ? now : undefined;
+      }, SETTLE_MS);
+      expect(await settled.catch(() => tally(system, part))).toEqual(all);
+      process.stderr.write(
+        `${part}: ${String(COUNT)} registered, reviewed and asked once, in ${((Date.now() - began) / 1000).toFixed(1)} s\n`,
+      );
+    });
 
     // Runs only in the full run, which has enough cases. Fewer cases are renewed in one or two transactions, which leaves no moment to
     // interrupt.
@@ -75,6 +71,6 @@ export function describeCrashes(running: () => RunningSystem): void {
         await until(async () => (await tally(system, 'crisis')).onTheWay === 0, SETTLE_MS);
         expect(await renewals(system)).toEqual({ cases, made: cases, arrived: cases, doubled: 0, blocked: cases });
         expect((await tally(system, 'crisis')).deadLetters).toBe(0);
-      }, 600_000);
+      });
   });
 }

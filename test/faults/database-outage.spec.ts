@@ -77,7 +77,7 @@ beforeAll(async () => {
     },
   });
   await givenReturnsAtTheGate();
-}, 180_000);
+});
 afterAll(async () => {
   await system.stop();
   await Promise.all([intakeNetwork.close(), partnerNetwork.close()]);
@@ -134,7 +134,7 @@ test('stops, withdrawals and urgent requests survive silent database connections
     expect(stops.map(({ reasons, happenedAt }) => [reasons, new Date(happenedAt) < healedAt])).toEqual([[WORDS, true]]);
     await until(async () => (await system.get('sara.senior', `/api/alerts?code=AL-68&caseRef=${caseRef}`)).body.items.length > 0);
   }
-}, 120_000);
+});
 
 test('another replica says UNKNOWN while a stop is kept, and applies it while the first is still cut off', async () => {
   const { sheet } = returns.nobody;
@@ -164,4 +164,4 @@ test('another replica says UNKNOWN while a stop is kept, and applies it while th
     intakeNetwork.mend();
     await Promise.all([replica.close(), broker.close()]);
   }
-}, 120_000);
+});

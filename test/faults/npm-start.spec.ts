@@ -115,7 +115,7 @@ describe('npm start', () => {
 
   beforeAll(async () => {
     [system, otherSystem] = await Promise.all([RunningSystem.start({ folder }), FULL_RUN ? RunningSystem.start() : undefined]);
-  }, 420_000);
+  });
   afterAll(async () => {
     await otherSystem?.remove();
     await (system as RunningSystem | undefined)?.remove(); // It is undefined if the start failed.

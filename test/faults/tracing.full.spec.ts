@@ -18,4 +18,4 @@ test('the built services export traces under npm start, and flush them when they
     await system.remove();
     collector.close();
   }
-}, 600_000);
+});

@@ -130,4 +130,4 @@ test('for three years, every record reads back whole until its retention period 
   expect(await failedTasks()).toEqual([]);
   for (const service of SERVICES.filter((each) => each !== 'gateway'))
     expect(await system.rows(service, 'SELECT type FROM dead_letter')).toEqual([]);
-}, 600_000);
+});

@@ -17,8 +17,8 @@ const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and
 let system: TestSystem;
 beforeAll(async () => {
   system = await TestSystem.start();
-}, 120_000);
-afterAll(() => system.stop(), 60_000);
+});
+afterAll(() => system.stop());
 
 /** Waits until no review is outdated and no message is queued or being handled. */
 async function settled(): Promise<void> {

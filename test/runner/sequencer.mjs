@@ -10,6 +10,7 @@ const LISTED_FROM = 3;
 const UNLISTED = { unit: 0, service: 2, system: 2 };
 /** Other tests of the whole system between two of the browser: side by side, two browsers take three times as long. */
 const APART = 3;
+const BENCHMARKS = 'test/bench/benchmarks.full.spec.ts';
 
 const fileOf = ({ path }) => inRepository(path);
 const secondsOf = (test) => TIMES[fileOf(test)] ?? UNLISTED[projectOf(fileOf(test))];
@@ -36,7 +37,9 @@ function longestFirst(tests) {
   // These mostly wait. Beside each other they leave a core idle, while two tests of the whole system fill both.
   const waiting = byTime.filter(isIn('apps/notification', 'libs/messaging'));
   const mixed = order.flatMap((test, index) => [test, ...waiting.slice(index, index + 1)]);
-  return [...new Set([...mixed, ...byTime])];
+  // The benchmarks fill both cores by themselves, and would starve the tests beside them.
+  const benchmarks = byTime.filter((test) => fileOf(test) === BENCHMARKS);
+  return [...new Set([...mixed, ...byTime]).difference(new Set(benchmarks)), ...benchmarks];
 }
 
 export default class Sequencer {

@@ -74,8 +74,8 @@ describe('a full run leaks no personal value and no secret', () => {
     const { rows } = await sql<{ name: string }>('postgres', 'SELECT datname AS name FROM pg_database WHERE NOT datistemplate');
     databases = rows.map(({ name }) => name);
     for (const name of databases) await sql(name, DISABLE_COMPRESSION);
-  }, 240_000);
-  afterAll(() => (system as RunningSystem | undefined)?.remove(), 60_000);
+  });
+  afterAll(() => (system as RunningSystem | undefined)?.remove());
 
   async function sql<T extends pg.QueryResultRow>(database: string, text: string): Promise<pg.QueryResult<T>> {
     const client = new pg.Client({ connectionString: system.databaseUrl(database) });

@@ -309,7 +309,7 @@ export function denials(started: () => TestSystem): void {
   beforeAll(async () => {
     system = started();
     await prepare();
-  }, 90_000);
+  });
 
   test('the list has more than sixty distinct denials', () => {
     expect(DENIALS.length).toBeGreaterThan(60);

@@ -183,5 +183,5 @@ export function fuzzing(started: () => TestSystem): void {
       async () => ((await system.get('olga.officer', `/api/returns/${caseRef}`)).body as { review: object | null }).review ?? undefined,
     );
     expect((await system.get('otto.operator', '/api/health')).status).toBe(200);
-  }, 60_000);
+  });
 }

@@ -20,7 +20,7 @@ let intake: ActingIntake;
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 beforeAll(async () => {
   intake = await ActingIntake.start({ INTAKE_FILES_FOLDER: folder });
-}, 120_000);
+});
 afterAll(async () => {
   await intake.stop();
   rmSync(folder, { recursive: true });
@@ -114,7 +114,7 @@ test('a monitor reads no name in any text of any action, and the console knows e
   const read = new Set([...[...answers.values()].join().matchAll(/#(\d+)#/g)].map(([, tag]) => fields[Number(tag)]));
   const declared = Object.entries(READ_BY_MONITORS).flatMap(([path, names]) => names.map((name) => `${path} ${name}`));
   expect([...read].filter((field) => !declared.includes(field)).sort()).toEqual([]);
-}, 200_000);
+});
 
 test('consent reveals only the person who gave it, until it is withdrawn', async () => {
   const { caseRef, persons } = await register(

@@ -124,7 +124,7 @@ export function permissionMatrix(started: () => TestSystem): void {
     pool = new Pool(system.address, { connections: CONCURRENCY, headersTimeout: 60_000, bodyTimeout: 60_000 });
     [known, resources] = [await knownReferences(system), await resourcesIn(system)];
     for (const service of SERVICES) ends.push(await startDryRun(service, (sql) => system.rows(service, sql)));
-  }, 180_000);
+  });
   afterAll(async () => {
     for (const end of ends) await end();
     await pool.close();

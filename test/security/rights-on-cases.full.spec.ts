@@ -75,7 +75,7 @@ beforeAll(async () => {
   }
   relative = await intake.given();
   pool = new Pool(await intake.app.getUrl(), { connections: CONCURRENCY });
-}, 120_000);
+});
 afterAll(async () => {
   await pool.close();
   await intake.stop();

@@ -188,25 +188,21 @@ export function rowLevelSecurity(started: () => TestSystem): void {
   beforeAll(async () => {
     system = started();
     await prepare();
-  }, 90_000);
+  });
   afterAll(async () => {
     // Deletes the placeholder account, which is not really encrypted, so the issuer could not decrypt it.
     await system.rows('issuer', `DELETE FROM account WHERE sealed = 'sealed'`);
     for (const empty of cleanUps) await empty();
   });
 
-  test.each(SERVICES)(
-    '%s: no database role of the service can access another organisation’s rows',
-    async (service) => {
-      const [tables, roles] = [await tablesOf(service), await rolesOf(service)];
-      // Exactly the service's roles have grants. A grant to PUBLIC would apply to every role.
-      expect(roles).toEqual(DATABASE_ROLES[service].slice(1).toSorted());
-      const found: string[] = [];
-      for (const role of roles) found.push(...(await violationsOf(service, role, tables)));
-      expect(found).toEqual([]);
-    },
-    120_000,
-  );
+  test.each(SERVICES)('%s: no database role of the service can access another organisation’s rows', async (service) => {
+    const [tables, roles] = [await tablesOf(service), await rolesOf(service)];
+    // Exactly the service's roles have grants. A grant to PUBLIC would apply to every role.
+    expect(roles).toEqual(DATABASE_ROLES[service].slice(1).toSorted());
+    const found: string[] = [];
+    for (const role of roles) found.push(...(await violationsOf(service, role, tables)));
+    expect(found).toEqual([]);
+  });
 
   test.each(SERVICES)('%s: every table without an exception has policies, even if it is empty', async (service) => {
     const open = await system.rows<{ name: string; role: string; isWritten: boolean }>(

@@ -55,4 +55,4 @@ test('every such action on a case refuses another version than the current one',
   } finally {
     await intake.stop();
   }
-}, 60_000);
+});

@@ -353,5 +353,5 @@ describe('raw requests', () => {
     } finally {
       await app.close();
     }
-  }, 15_000);
+  });
 });

@@ -103,7 +103,7 @@ export function barredReturnJourneys(scene: () => Scene): void {
     expect(await page.getByRole('link', { name: textOf('case-page:referral.refer') }).count()).toBe(0);
     expect((await caseOf(system, caseRef)).body.state).toBe('refused');
     await until(async () => (await system.get('sara.senior', `/api/alerts?code=AL-65&caseRef=${caseRef}`)).body.items.length > 0);
-  }, 180_000);
+  });
 
   test('a senior officer gets from the first page to this year’s refusals and their grounds', async () => {
     const { consoles } = scene();

@@ -70,5 +70,5 @@ export function refusalJourney(scene: () => Scene): void {
     await queueLink(page, 'over').click();
     await row.getByRole('link').first().click();
     await page.getByText('Outcome of protection: Residence permit').first().waitFor();
-  }, 180_000);
+  });
 }

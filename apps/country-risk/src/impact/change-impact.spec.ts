@@ -40,7 +40,7 @@ beforeAll(async () => {
   await register(11, 6, ALBANIA, { transitCountries: ['TR'] });
   await apply(await previewStability(45));
   await service.drain();
-}, 60_000);
+});
 afterAll(() => service.stop());
 
 test('the preview of a harmless change counts affected returns but no changed results', async () => {

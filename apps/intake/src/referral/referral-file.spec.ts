@@ -27,7 +27,7 @@ import { ReferralIndex } from './lifecycle/referral-index.service.js';
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await startWithMechanisms();
-}, 60_000);
+});
 afterAll(() => intake.stop());
 beforeEach(() => passTo(intake, '2027-09-01T10:00:00Z'));
 

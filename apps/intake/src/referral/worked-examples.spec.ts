@@ -19,7 +19,7 @@ import {
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await startWithMechanisms();
-}, 60_000);
+});
 afterAll(() => intake.stop());
 
 const toMinute = (instant: unknown) => String(instant).slice(0, 16);

@@ -26,7 +26,7 @@ let born = 2000;
 const folder = mkdtempSync(join(tmpdir(), 'receipts-'));
 beforeAll(async () => {
   intake = await ActingIntake.start({ INTAKE_FILES_FOLDER: folder });
-}, 60_000);
+});
 afterAll(async () => {
   await intake.stop();
   rmSync(folder, { recursive: true });

@@ -31,7 +31,7 @@ test('disconnects from a host that trickles its response without end', async () 
   // same error.
   await expect(client.sendLetter(mail)).rejects.toHaveProperty('meaning', { of: 'host' });
   await once(host.close(), 'close'); // waits until its connections have closed
-}, 20_000);
+});
 
 describe('addresses', () => {
   const PASTED = ['\u200b', '\u00ad', '\u200e', '\u2060', '\ufeff'].flatMap((mark) => [

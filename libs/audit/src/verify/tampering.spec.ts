@@ -67,7 +67,7 @@ describe('changes made by a superuser', () => {
     await log.superuser.query(
       'DELETE FROM audit_entry e USING audit_pending p WHERE p.audit_entry_id = e.audit_entry_id; DELETE FROM audit_pending',
     );
-  }, 600_000);
+  });
 
   const withTablesRestored = async (tables: readonly string[], change: () => Promise<void>): Promise<void> => {
     for (const table of tables) await log.superuser.query(`CREATE TABLE kept_${table} AS TABLE ${table}`);

@@ -12,7 +12,7 @@ import type { ReadinessView } from './readiness.dto.js';
 let service: RunningService;
 beforeAll(async () => {
   service = await RunningService.start({ COUNTRY_RISK_DEMONSTRATION: 'false', COUNTRY_RISK_SNAPSHOT: 'true' });
-}, 60_000);
+});
 afterAll(() => service.stop());
 
 const NOTHING = { finding: 'none', source: 'https://example.org/checked' };

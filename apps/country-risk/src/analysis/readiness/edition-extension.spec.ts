@@ -8,7 +8,7 @@ let intake: { close(): Promise<void> };
 beforeAll(async () => {
   service = await RunningService.start({ COUNTRY_RISK_DEMONSTRATION: 'false', COUNTRY_RISK_SNAPSHOT: 'false' });
   intake = await service.asIntake();
-}, 60_000);
+});
 afterAll(async () => {
   await intake.close();
   await service.stop();

@@ -13,8 +13,8 @@ beforeAll(async () => {
   const inhabitants = SAMPLE_TABLES.find(({ source }) => source === 'undp-hdr')!;
   const { body } = await send(inhabitants, Buffer.from(csvOf(inhabitants.header, inhabitants.rows)));
   expect((await service.enter(`/api/indicator-imports/${(body as { importId: string }).importId}/application`, {})).status).toBe(200);
-}, 120_000);
-afterAll(() => service.stop(), 60_000);
+});
+afterAll(() => service.stop());
 
 const storedCounts = (): Promise<object[]> =>
   service.rows(`SELECT (SELECT count(*) FROM indicator_value) AS "values", (SELECT count(*) FROM flag_entry) AS flags,
@@ -38,5 +38,4 @@ test.each(SAMPLE_TABLES.map((sample) => [sample.source, sample] as const))(
     expect(wrong).toEqual([]);
     expect(await storedCounts()).toEqual(before);
   },
-  600_000,
 );

@@ -43,7 +43,7 @@ beforeAll(async () => {
   await service.submit([georgia]);
   replica = service.app;
   await service.run();
-}, 60_000);
+});
 afterAll(async () => {
   await replica.close();
   await service.stop();

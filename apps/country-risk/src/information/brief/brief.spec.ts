@@ -12,7 +12,7 @@ import { starterEntries } from './starter-entries.js';
 let service: RunningService;
 beforeAll(async () => {
   service = await RunningService.start({ COUNTRY_RISK_DEMONSTRATION: 'false' });
-}, 60_000);
+});
 afterAll(() => service.stop());
 
 const OUTSIDE = { publisher: 'Invented Institute', title: 'Invented report', publishedOn: '2026-01-10', paragraph: '4.2' };

@@ -6,7 +6,7 @@ import { loadRulebook } from '../../rulebook/load-rulebook.js';
 let service: RunningService;
 beforeAll(async () => {
   service = await RunningService.start();
-}, 60_000);
+});
 afterAll(() => service.stop());
 
 const FORCED = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted', newParent: 'yes' } as const;

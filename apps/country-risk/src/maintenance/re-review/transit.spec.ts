@@ -4,7 +4,7 @@ import { ReplayService } from '../../review/replay.service.js';
 let service: RunningService;
 beforeAll(async () => {
   service = await RunningService.start();
-}, 60_000);
+});
 afterAll(() => service.stop());
 
 const crisis = (country: string, of: object = {}) =>

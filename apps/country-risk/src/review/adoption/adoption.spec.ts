@@ -9,7 +9,7 @@ const STATES = { 'authority-north': 'IT', 'authority-south': 'DE' };
 let service: RunningService;
 beforeAll(async () => {
   service = await RunningService.start({ COUNTRY_RISK_AUTHORITY_STATES: JSON.stringify(STATES) });
-}, 60_000);
+});
 afterAll(() => service.stop());
 
 const adopted = async () =>

@@ -22,7 +22,7 @@ let intake: ActingIntake;
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 beforeAll(async () => {
   intake = await ActingIntake.start({ INTAKE_FILES_FOLDER: folder });
-}, 60_000);
+});
 afterAll(async () => {
   await intake.stop();
   rmSync(folder, { recursive: true });

@@ -41,7 +41,7 @@ beforeAll(async () => {
   clamd = await testClamd();
   intake = await ActingIntake.start({ INTAKE_FILES_FOLDER: folder, INTAKE_CLAMD: clamd.address });
   ({ port } = intake.app.getHttpServer().address() as AddressInfo);
-}, 60_000);
+});
 afterAll(async () => {
   await intake.stop();
   await clamd.close();

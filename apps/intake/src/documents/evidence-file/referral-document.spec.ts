@@ -26,7 +26,7 @@ const folder = mkdtempSync(join(tmpdir(), 'files-'));
 beforeAll(async () => {
   intake = await startWithMechanisms({ INTAKE_FILES_FOLDER: folder });
   await passTo(intake, '2027-09-01T10:00:00Z');
-}, 60_000);
+});
 afterAll(async () => {
   await intake.stop();
   rmSync(folder, { recursive: true });

@@ -9,4 +9,4 @@ test('rejects at once a form whose sender disconnected before it was read', asyn
   await expect(readForm(body, 'multipart/form-data; boundary=b', text, { fields: 1, fieldSize: 10 })).rejects.toMatchObject({
     status: 400,
   });
-}, 10_000);
+});

@@ -32,7 +32,7 @@ beforeAll(async () => {
   writeFileSync(join(folder, 'page-languages/fa-AF.yaml'), template.replace('name: English\ndirection: ltr', 'name: دری\ndirection: rtl'));
   intake = await ActingIntake.start({ INTAKE_CONTACTS_FILE: join(folder, 'contacts.yaml') });
   address = await intake.app.getUrl();
-}, 60_000);
+});
 afterAll(async () => {
   await intake.stop();
   rmSync(folder, { recursive: true });

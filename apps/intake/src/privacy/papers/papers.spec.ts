@@ -120,7 +120,7 @@ describe('the download', () => {
     });
     const letterhead = { name: 'Landratsamt <Muster> & Co', address: 'Markt 1\n12345 Musterstadt' };
     expect((await intake.send('put', 'sara.senior', '/api/decision-texts', { letterhead })).status).toBe(200);
-  }, 60_000);
+  });
   afterAll(async () => {
     await intake.stop();
     rmSync(folder, { recursive: true });

@@ -21,7 +21,7 @@ import {
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await startWithMechanisms();
-}, 60_000);
+});
 afterAll(() => intake.stop());
 // This day is a Wednesday.
 beforeEach(() => passTo(intake, '2027-09-01T10:00:00Z'));

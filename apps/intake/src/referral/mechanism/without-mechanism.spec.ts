@@ -4,7 +4,7 @@ import { referralForm, refusalOf } from '../../../test/referral-setup.js';
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
-}, 60_000);
+});
 afterAll(() => intake.stop());
 
 test('without a mechanism, referrals are rejected and returns can still be approved', async () => {

@@ -7,7 +7,7 @@ import { ActingIntake } from '../../../test/acting-intake.js';
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
-}, 60_000);
+});
 afterAll(() => intake.stop());
 
 const REASONS = 'A message says that the traffickers wait for her at the station tonight.';

@@ -11,13 +11,9 @@ import type { ParsedEdition } from '../import-format.js';
  */
 const hasSharedData = existsSync(SHARED_DATA);
 const realFile = (title: string, check: () => Promise<void>): void => {
-  test(
-    title,
-    async () => {
-      if (hasSharedData) await check();
-    },
-    60_000,
-  );
+  test(title, async () => {
+    if (hasSharedData) await check();
+  });
 };
 
 const valueOf = ({ values }: ParsedEdition, country: string, indicator: string, region: string | null = null) =>
