@@ -79,9 +79,10 @@ export function accessibilityChecks(scene: () => Scene): void {
     const { system } = consoles;
     const caseRef = await caseWithHistory(system);
     await addHistoricalData(system);
-    // An account has a name once it has used intake.
-    const auditor = encodeURIComponent(system.userIdOf('ada.auditor'));
-    expect((await system.get('ada.auditor', `/api/accounts/names?user=${auditor}`)).status).toBe(200);
+    // An account has a name once it has used intake. The browser's accounts have another issuer than those of `system.get`.
+    const auditor = await consoles.at('ada.auditor');
+    const names = `/api/accounts/names?user=${encodeURIComponent(system.userIdOf('ada.auditor'))}`;
+    expect(await auditor.evaluate(`fetch('${names}').then(({ status }) => status)`)).toBe(200);
     const common = await examples(system, caseRef);
     await addFilledPlan(system, common['decided']!);
     return { ...common, ...(await rareExamples(system)) };
