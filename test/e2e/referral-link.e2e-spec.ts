@@ -73,6 +73,9 @@ test('R-8: a possible match with a referral suspends an approval until two ident
   const referral = await refer({ ...identity, birthDate: '2001' });
   const held = await waitForState(mainSystem, caseRef, 'suspended');
   expect([held.halts, held.turn.sentence]).toEqual([['referral'], expect.stringContaining('Protection check pending')]);
+  // Masking a monitor's file decrypts the referral's names too.
+  for (const file of ['decision-document', 'decision-record'])
+    expect([file, (await mainSystem.get('mona.monitor', `/api/returns/${caseRef}/${file}`)).status]).toEqual([file, 200]);
   await waitForAlert('mona.monitor', 'AL-53', referral);
   await waitForAlert('ida.identifier', 'AL-53', referral);
   await until(() => webhookCalls.find((call) => call.includes('AL-07')));

@@ -24,7 +24,7 @@ function freeTextsIn(value: unknown): string[] {
   return Object.entries(value).flatMap(([name, part]) => (CODED_PROPERTY.test(name) ? [] : freeTextsIn(part)));
 }
 
-const current = new AsyncLocalStorage<DecryptedTexts>();
+const current = new AsyncLocalStorage<DecryptedTexts | undefined>();
 
 /**
  * The free texts that were decrypted for one request, and the cases that were opened. The texts are masked only in the response, so nothing
@@ -48,9 +48,10 @@ export class DecryptedTexts {
     }
   }
 
+  /** What the masking itself decrypts, such as a referral's names, is no part of the response and is not collected. */
   masked<T>(response: T): Promise<T> {
     this.hasUnmasked = false;
-    return this.mask(response, this);
+    return current.run(undefined, () => this.mask(response, this));
   }
 
   static noteCases(caseIds: readonly string[]): void {
