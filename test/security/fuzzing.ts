@@ -28,9 +28,10 @@ const WATCHED: readonly DatabaseService[] = [...SERVICES, 'gateway'];
 
 /**
  * Tables that a rejected request may write to. A handover read is audited before it is refused, and so is the refusal. Uploads enter a job
- * or a store, and are removed and their keys released if rejected. The test checks what remains in each.
+ * or a store, and are removed and their keys released if rejected. The test checks what remains in each. An interview
+ * with mistakes is kept as a draft.
  */
-const WRITTEN_BY_REFUSED: readonly string[] = ['audit_entry', 'audit_pending', 'job', 'stored_file', 'released_key'];
+const WRITTEN_BY_REFUSED: readonly string[] = ['audit_entry', 'audit_pending', 'job', 'stored_file', 'released_key', 'interview_draft'];
 const FILES_OF_REFUSED = `
 SELECT 'job' AS what FROM job WHERE split_part(created_by, '|', 2) = ANY ($1)
 UNION ALL SELECT 'stored_file' FROM stored_file WHERE split_part(received_by, '|', 2) = ANY ($1)`;
@@ -93,11 +94,12 @@ async function faultsInResponseTo(hostile: HostileRequest, number: number): Prom
     if (asker !== OWNER) refused.accounts.push(asker.sub);
     refused.keys.push(headers['idempotency-key'] ?? '');
     if (LEAKS.test(text)) faults.push('tells how it is built');
-    // A problem may name the invalid field, but must not repeat its value.
+    // A problem may name the invalid field, but must not repeat its value. A form shows what was typed again, as text.
     const names = sentNames(hostile);
     const withoutNames = (_: string, pointer: string): string => pointer.split(/[/?]/).filter((part) => !names.has(part)).join('/'); // prettier-ignore
-    const responseText = text.replaceAll(/"pointer":"([^"]*)"/g, withoutNames) + JSON.stringify(answered);
-    if (responseText.includes(MARK)) faults.push('repeats what it was sent');
+    const isPage = String(answered['content-type']).startsWith('text/html');
+    const repeats = isPage ? text.includes(`<script>${MARK}`) : text.replaceAll(/"pointer":"([^"]*)"/g, withoutNames).includes(MARK);
+    if (repeats || JSON.stringify(answered).includes(MARK)) faults.push('repeats what it was sent');
     if (text !== '' && !/^application\/problem\+json|^text\/html/.test(String(answered['content-type'])))
       faults.push('refuses without a problem');
   } else if (headers['idempotency-key'] !== undefined && operation.method !== 'get' && number % 3 === 0) {
