@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { Ref } from 'react';
 import { STYLE_NONCE } from '../../shared/app/style-nonce.js';
+import './document-frame.css';
 
 /** A frame without an address of its own would resolve a footnote's link against the console's address, and leave the document. */
 function followFootnote(event: MouseEvent): void {

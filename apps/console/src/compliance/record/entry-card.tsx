@@ -10,6 +10,7 @@ import type { Finding } from './check.js';
 import { casesOf, countryOf, stateChangeOf } from './entry-subject.js';
 import type { LogName } from './logs.js';
 import { useAccountName } from '../../shared/ui/account-names.js';
+import './entry-card.css';
 
 type Entry = components['schemas']['AuditEntryView'];
 
