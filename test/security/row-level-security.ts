@@ -196,7 +196,8 @@ export function rowLevelSecurity(started: () => TestSystem): void {
   });
 
   test.each(SERVICES)('%s: no database role of the service can access another organisation’s rows', async (service) => {
-    const [tables, roles] = [await tablesOf(service), await rolesOf(service)];
+    const tables = await tablesOf(service);
+    const roles = await rolesOf(service);
     // Exactly the service's roles have grants. A grant to PUBLIC would apply to every role.
     expect(roles).toEqual(DATABASE_ROLES[service].slice(1).toSorted());
     const found: string[] = [];
