@@ -274,14 +274,15 @@ async function referrals(system: TestSystem): Promise<Examples> {
 }
 
 /** Creates a local enquiry with one of its questions answered. */
-async function enquiry(system: TestSystem): Promise<string> {
+async function enquiry(system: TestSystem): Promise<Examples> {
   const caseRef = await registerCase(system, baselineCase(system));
   const { partnerId } = (await requestFor(system, caseRef)).body;
-  const asked = { partnerId, questions: [{ topic: 'place' }, { topic: 'shelter' }] };
+  const consent = { givenBy: 'person', statement: 'Given today, through an interpreter.' };
+  const asked = { partnerId, questions: [{ topic: 'place' }, { topic: 'shelter' }], background: 'She grew up in the town.', consent };
   const { enquiryId } = bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/enquiries`, asked));
   const answers = [{ question: 1, outcome: 'favourable', text: 'The town is calm.', source: 'visit', certainty: 'likely' }];
   bodyOrThrow(await system.send('carla.coordinator', 'post', `/api/enquiries/${enquiryId}/answers`, { answers }));
-  return enquiryId;
+  return { enquiry: enquiryId, enquired: caseRef };
 }
 
 /** Returns a support request on which the person wants a call. */
@@ -289,6 +290,15 @@ async function requestedCall(system: TestSystem): Promise<string> {
   const caseRef = await createReadyCase(system);
   bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/call/request`));
   return (await requestFor(system, caseRef)).id;
+}
+
+/** Returns a case with the officer's report on a call. */
+async function reportedCall(system: TestSystem): Promise<string> {
+  const caseRef = await createReadyCase(system);
+  const report = { tookPlace: true, changes: 'She now prefers the shelter in the capital.' };
+  bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/call/request`));
+  bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/call/report`, report));
+  return caseRef;
 }
 
 async function barred(system: TestSystem): Promise<string> {
@@ -326,8 +336,9 @@ export async function examples(system: TestSystem, caseRef: string): Promise<Exa
     partner: partner.partnerId,
     alert: await groupedAlert(system),
     complaint: await complaint(system),
-    enquiry: await enquiry(system),
+    ...(await enquiry(system)),
     call: await requestedCall(system),
+    called: await reportedCall(system),
     ...cases,
     ...read,
     ...matched,

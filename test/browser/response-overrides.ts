@@ -19,7 +19,7 @@ const CODES = new Set(
    safeguard safeguards addedServices returns language languages timeZone departsZone arrivesZone departsLocal arrivesLocal cursor
    about applies met condition nonce referenceEnd dated until questions organisation line
    kind step body mechanism recipient sheetVersion limitationDate birthDate nationalities countries excludedPlaces
-   countryColumn yearColumn filterColumn account localCurrency`.split(/\s+/),
+   countryColumn yearColumn filterColumn account localCurrency holidayPlace`.split(/\s+/),
 );
 
 function freeTextFieldsOf(schema: Schema, name = '', above: readonly Schema[] = []): string[] {

@@ -139,31 +139,6 @@ async function meetAndFollowUp(caseRef: string, day: string): Promise<number> {
   return atAirport.actions + partner.actions;
 }
 
-test('an approved return moves by a week in 8 actions, and reaches its first follow-up in 25 more', async () => {
-  const { system } = consoles;
-  const travelWindow = { earliest: dayFrom(system, 14), latest: dayFrom(system, 15) };
-  const caseRef = await createReadyCase(system, { ...baselineCase(system, TO_TBILISI), travelWindow });
-  await postOrThrow(system, 'olga.officer', `/api/returns/${caseRef}/decision`, APPROVE, 1);
-  const page = await inVienna(`/returns/${caseRef}`);
-  const day = dayFrom(system, 21);
-  expect(await moveDates(page, caseRef, day)).toBeLessThanOrEqual(8);
-  const actions = [await notifyAndBook(page, day), await checkAndDepart(caseRef, day), await meetAndFollowUp(caseRef, day)];
-  expect(actions.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(25);
-
-  // A month after the journey, its evidence and confirmations have expired.
-  const reader = await consoles.at('olga.officer', `/returns/${caseRef}/decision`);
-  const steps = reader.locator('.travel-timeline > li');
-  await steps.last().getByText(textOf('terms:safety.safe')).waitFor();
-  expect([await steps.count(), await steps.and(reader.locator('[data-done]')).count()]).toEqual([8, 8]);
-  await expectAccessible(reader);
-  expect((await caseOf(system, caseRef)).body).toMatchObject({ support: { uncovered: [] } });
-  await openTab(reader, 'history');
-  await reader.getByText(textOf('terms:safety.safe')).first().waitFor();
-  const { entries } = (await system.get('olga.officer', `/api/returns/${caseRef}/timeline?limit=100`)).body;
-  const kinds: string[] = entries.map(({ kind }: { kind: string }) => kind);
-  expect(kinds.slice(kinds.indexOf('depart'))).not.toContain('approval-suspended');
-});
-
 async function notified(): Promise<string> {
   const { system } = consoles;
   const caseRef = await createReadyCase(system, baselineCase(system, TO_TBILISI));
@@ -267,4 +242,30 @@ inFullRun('flags dates that are too early, and offers no departure for a barred 
     expect(await reader.getByText(textOf('journey:earliest')).count()).toBe(0);
     await expectAccessible(reader);
   }
+});
+
+// This test comes last, because the destinations' checks expire when it moves the clock.
+test('an approved return moves by a week in 8 actions, and reaches its first follow-up in 25 more', async () => {
+  const { system } = consoles;
+  const travelWindow = { earliest: dayFrom(system, 14), latest: dayFrom(system, 15) };
+  const caseRef = await createReadyCase(system, { ...baselineCase(system, TO_TBILISI), travelWindow });
+  await postOrThrow(system, 'olga.officer', `/api/returns/${caseRef}/decision`, APPROVE, 1);
+  const page = await inVienna(`/returns/${caseRef}`);
+  const day = dayFrom(system, 21);
+  expect(await moveDates(page, caseRef, day)).toBeLessThanOrEqual(8);
+  const actions = [await notifyAndBook(page, day), await checkAndDepart(caseRef, day), await meetAndFollowUp(caseRef, day)];
+  expect(actions.reduce((sum, each) => sum + each)).toBeLessThanOrEqual(25);
+
+  // A month after the journey, its evidence and confirmations have expired.
+  const reader = await consoles.at('olga.officer', `/returns/${caseRef}/decision`);
+  const steps = reader.locator('.travel-timeline > li');
+  await steps.last().getByText(textOf('terms:safety.safe')).waitFor();
+  expect([await steps.count(), await steps.and(reader.locator('[data-done]')).count()]).toEqual([8, 8]);
+  await expectAccessible(reader);
+  expect((await caseOf(system, caseRef)).body).toMatchObject({ support: { uncovered: [] } });
+  await openTab(reader, 'history');
+  await reader.getByText(textOf('terms:safety.safe')).first().waitFor();
+  const { entries } = (await system.get('olga.officer', `/api/returns/${caseRef}/timeline?limit=100`)).body;
+  const kinds: string[] = entries.map(({ kind }: { kind: string }) => kind);
+  expect(kinds.slice(kinds.indexOf('depart'))).not.toContain('approval-suspended');
 });

@@ -9,7 +9,9 @@ afterAll(() => system.remove());
 
 async function listed(): Promise<unknown[]> {
   const headers = { authorization: `Bearer ${await system.token('olga.officer')}` };
-  return ((await (await fetch(`${system.address}/api/returns?limit=200`, { headers })).json()) as { items: unknown[] }).items;
+  const response = await fetch(`${system.address}/api/returns?limit=100`, { headers });
+  if (!response.ok) throw new Error(await response.text());
+  return ((await response.json()) as { items: unknown[] }).items;
 }
 
 test('the first npm start loads the invented cases, and the next start finishes an interrupted load', async () => {

@@ -101,7 +101,7 @@ test('the first administrator opens the link in a browser, finds the checklist a
   expect(await checklist().innerText()).toMatch(/Analyst: 0 of 2[^]*Who acts: Analyst\s+Send them this link: \S+\/readiness/);
   await isUsable('checklist');
   await checklist().getByRole('link', { name: 'People in each role' }).click();
-  await page.getByLabel('Role').selectOption('operator operations');
+  await page.getByRole('combobox', { name: 'Role', exact: true }).selectOption('operator operations');
   await page.getByLabel('Recipient’s e-mail address').fill('second@staff.example');
   await press('Invite');
   await page.getByText('Not yet accepted').waitFor();

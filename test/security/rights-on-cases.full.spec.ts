@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { Pool } from 'undici';
 import { ActingIntake } from '../../apps/intake/test/acting-intake.js';
+import { addPerson, listPersons } from '../../apps/intake/test/case-file.js';
 import type { CaseFile } from '../../apps/intake/test/case-file.js';
 import { NOT_AUDITED } from '../openapi/audited-routes.js';
 import { IN_STATE } from './case-states.js';
@@ -65,6 +66,10 @@ beforeAll(async () => {
   const issuer = intake.issuer.issuers[0]?.issuer ?? '';
   for (const state of RETURN_STATES) {
     const file = await IN_STATE[state](intake);
+    if (state !== 'draft') {
+      await addPerson(intake.outside, file);
+      await listPersons(intake.outside, file);
+    }
     const { rows } = await intake.outside.query<{ act_id: string }>('SELECT act_id FROM act WHERE return_id = $1 LIMIT 1', [file.returnId]);
     files.set(state, { ...file, actId: rows[0]?.act_id ?? randomUUID() });
     for (const role of INVITED)

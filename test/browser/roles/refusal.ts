@@ -4,7 +4,7 @@ import { CasesLoader } from '../../../apps/demonstration/src/cases.loader.js';
 import { INVENTED_CASES } from '../../../apps/demonstration/src/invented-cases.js';
 import { PublicApi } from '../../../apps/demonstration/src/public-api.client.js';
 import { accessibilityViolations, show } from '../browser.js';
-import { textOf } from '../interactions.js';
+import { inLongList, textOf } from '../interactions.js';
 import type { Scene } from './support.js';
 import { queueLink } from '../worklist-steps.js';
 
@@ -25,7 +25,7 @@ export function refusalJourney(scene: () => Scene): void {
     const row = page.getByRole('row').filter({ has: page.locator(`a[href="/returns/${caseRef}"]`) });
     const takeListedStep = async (step: string) => {
       await show(page, '/returns');
-      await row.getByText(textOf(`officer:step.${step}`)).waitFor();
+      await inLongList(row.getByText(textOf(`officer:step.${step}`)), 'waitFor');
       await row.getByRole('link').first().click();
       await page
         .locator('#next-step')
@@ -68,7 +68,7 @@ export function refusalJourney(scene: () => Scene): void {
     await show(page, '/returns');
     await row.waitFor({ state: 'detached' });
     await queueLink(page, 'over').click();
-    await row.getByRole('link').first().click();
+    await inLongList(row.getByRole('link').first(), 'click');
     await page.getByText('Outcome of protection: Residence permit').first().waitFor();
   });
 }
