@@ -27,7 +27,8 @@ const runsScript = process.argv.some((argument) => argument.startsWith('--testMa
 export default {
   ...(runsScript ? { ...SHARED, ...SERVERS } : { projects: PROJECTS.map(project) }),
   testSequencer: '<rootDir>/test/runner/sequencer.mjs',
-  maxWorkers: 4, // on two cores: they often wait for database and broker, and three left a twelfth of the time unused
+  // On two cores, everyday tests often wait for the database and the broker. One file of the full run can keep both cores busy.
+  maxWorkers: process.env.TEST_FULL === '1' ? 2 : 4,
   // What a file leaves in memory stays with the worker: it is renewed before four of them fill a small machine.
   workerIdleMemoryLimit: Math.round(Math.min(Math.max(800e6, totalmem() / 16), 2e9)),
   // Patience, not a demand on speed: a busy machine must not fail what is right.

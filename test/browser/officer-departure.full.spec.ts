@@ -284,6 +284,7 @@ describe('from registration to follow-up', () => {
     await page.unroute('**/timeline?*');
     await postOrThrow(consoles.system, 'selim.senior', `${begun}/stop/end`, { reasons: 'It was not her uncle, but her lawyer.' }, 2);
     await page.getByRole('alert').getByText('Her uncle has called.').waitFor();
+    await page.getByText('It was not her uncle, but her lawyer.').first().waitFor();
     // Clearing the form does not mark the changes as read.
     await answers.nth(cases.length - 1).waitFor();
     await answers.first().fill('');
